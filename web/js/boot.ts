@@ -122,7 +122,7 @@ const api = {
   },
   stop: () => worker.stop(),
   // Messages from and to worker.ts.
-  listen: (listener: (message: Message) => void) => worker.listen(listener),
+  listen: (listener: (messages: Message[]) => void) => worker.listen(listener),
   post: (request: Request) => worker.post(request),
   job: (bytes: Uint8Array, timeoutMs: number) => jobs.run(bytes.slice(), timeoutMs),
   sizing: (plan: Uint8Array, memoryLimit: number, listener: (message: SizingMessage) => void) =>

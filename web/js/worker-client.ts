@@ -56,7 +56,7 @@ export class WorkerClient {
   private cluster = 0;
   // Set while the worker cannot respond, because its script or the engine did not load.
   private stalled: "script" | "engine" | undefined;
-  private listener: ((message: Message) => void) | undefined;
+  private listener: ((messages: Message[]) => void) | undefined;
   private painting = false;
   private tabs: Tabs | undefined;
   private onStarted!: () => void;
@@ -105,7 +105,7 @@ export class WorkerClient {
     this.post({ type: "start", ...this.successor, frozen });
   }
 
-  listen(listener: (message: Message) => void) {
+  listen(listener: (messages: Message[]) => void) {
     this.listener = listener;
     this.deliver();
   }
@@ -196,10 +196,10 @@ export class WorkerClient {
     this.worker.postMessage({ type: "acknowledge", count, pace: pace() } satisfies ToWorker);
   }
 
-  // Calls the listener. If it throws, the other messages must still be delivered and acknowledged.
-  private notify(message: Message) {
+  // Calls the listener. If it throws, the messages must still be acknowledged.
+  private notify(messages: Message[]) {
     try {
-      this.listener!(message);
+      this.listener!(messages);
     } catch (error) {
       reportError(error);
     }
@@ -217,13 +217,15 @@ export class WorkerClient {
     this.painting = true;
     const { worker } = this;
     let count = 0;
+    const forPage: Message[] = [];
     for (const message of this.messages.splice(0)) {
       if (message.type === "response") count++;
       if (message.type === "response" && message.start) this.cluster++;
       if (message.type === "download-failed") this.stalled = "engine";
       if (message.type === "done") this.unanswered.delete(message.id);
-      else this.notify(message);
+      else forPage.push(message);
     }
+    this.notify(forPage);
     this.reportPending();
     void nextFrame().then(() => {
       this.painting = false;

@@ -7,8 +7,8 @@ use protocol::ViewKind;
 use protocol::lesson::{BytesTab, EncryptionTab};
 use trace::Stage;
 
-use crate::actions::open;
 use crate::host;
+use crate::state::components::files::samples;
 use crate::state::learn::{Launch, LearnPage, LessonSource, LinkedLesson};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::teach::TeachTab;
@@ -64,7 +64,7 @@ pub fn read(view: View) -> View {
     if let Some(path) =
         host::param("open").map(|name| format!("~/{name}")).filter(|path| *path != v.editor.doc.path)
     {
-        match open::sample(&path) {
+        match samples::text(&path) {
             Some(text) => {
                 v = (*Rc::new(v).reduce(ViewAction::Editor(DocumentAction::Open(path, text.into(), None))))
                     .clone()

@@ -2,19 +2,19 @@
 
 use std::cell::RefCell;
 
-use protocol::worker::ClusterKind;
 use yew::prelude::*;
 
-use crate::actions::{edit, lesson, upload};
-use crate::address;
 use crate::components::files::FileDialog;
 use crate::components::glossary::{Glossary, use_glossary};
 use crate::components::lesson::LessonPanel;
 use crate::components::lesson::name::NameDialog;
 use crate::components::notice;
 use crate::components::presenter::{KeyHint, Presenter};
-use crate::components::size::use_window_size;
+use crate::components::upload;
 use crate::effects;
+use crate::effects::prefs::{self, Prefs};
+use crate::effects::query;
+use crate::effects::terminals;
 use crate::frame::dock::Dock;
 use crate::frame::main_area::MainArea;
 use crate::frame::navigation::{self, Rail, ViewMenu};
@@ -27,25 +27,18 @@ use crate::host;
 use crate::keys::Keys;
 use crate::learn::Learn;
 use crate::learn::scenario::ScenarioBar;
-use crate::prefs::{self, Prefs};
-use crate::query;
 use crate::state::Ptr;
 use crate::state::components::api_server::SelectedServer;
 use crate::state::components::files::upload::Target;
-use crate::state::components::lesson::step;
 use crate::state::frame::Tab;
 use crate::state::frame::layout::{self, Layout, Mode};
 use crate::state::frame::place::Place;
+use crate::state::frame::teaching::Teaching;
 use crate::state::highlight::Highlight;
-use crate::state::page::Page;
-use crate::state::teach::TeachTab;
-use crate::state::view::View;
-use crate::state::views::parts::ViewParts;
-use crate::store::{HighlightDispatcher, Store, use_page};
-use crate::teach::editor::{Cluster, ExerciseEditor};
-use crate::teach::slide::{self, SlidePanels};
+use crate::store::{Setter, Store, use_page};
+use crate::teach::editor::ExerciseEditor;
+use crate::teach::slide::SlidePanels;
 use crate::teach::{self, Teach};
-use crate::terminals;
 use crate::ui::Ui;
 use i18n::{T, msg, terms};
 
@@ -53,7 +46,7 @@ use i18n::{T, msg, terms};
 /// fields.
 #[component(App)]
 pub fn app() -> Html {
-    let highlight = use_reducer_eq(Store::<Highlight>::default);
+    let highlight = use_reducer(Store::<Highlight>::default);
     let latest = use_memo((), |()| Ptr::<RefCell<Highlight>>::default());
     latest.replace((*highlight).clone());
     html! {
@@ -65,7 +58,7 @@ pub fn app() -> Html {
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    highlight: HighlightDispatcher,
+    highlight: Setter<Highlight>,
     /// The highlighted field, for keyboard shortcuts.
     latest: Ptr<RefCell<Highlight>>,
 }
@@ -73,30 +66,27 @@ struct Props {
 #[component(Frame)]
 fn frame(props: &Props) -> Html {
     let prefs = use_reducer(Prefs::load);
-    let (session, view, channels) = use_page(|| {
-        let view = address::read(View { frame: prefs::saved_frame(), ..edit::initial_view() });
-        Page::new(view, address::linked_lesson())
-    });
-    let window = use_window_size();
+    let (session, view, dispatcher) = use_page(props.highlight.clone(), effects::load_page, effects::perform);
+    use_effect_with(dispatcher.clone(), effects::listen);
     prefs::use_saved_sizes(&view.frame);
-    let t = T(prefs.lang);
+    let (t, embedded) = (T(prefs.lang), view.environment.is_embedded);
     let glossary = use_glossary(prefs.lang.tag());
-    let embedded = use_memo((), |()| host::embedded());
-    let embedded = *embedded;
     let server = SelectedServer::new(&session.cluster, view.cluster.api_server);
-    let ui = Ui {
-        t,
-        server,
-        guidance: session.guidance(),
-        parts: ViewParts::of(&session, &view),
-        view: channels.view.clone(),
-        highlight: props.highlight.clone(),
-        session: channels.session.clone(),
-    };
+    let Teaching {
+        mode,
+        guidance,
+        parts,
+        panel,
+        slide,
+        is_learner,
+        controls_clock,
+        is_focused,
+        hides_controls,
+    } = Teaching::of(&session, &view);
+    let ui = Ui { t, server, guidance, parts, dispatcher };
 
     query::set_context(query::QueryContext::new(&session, &view));
-    effects::engine::use_session_queries(&ui, &session, &view, lesson::language(prefs.lang));
-    let inspected = effects::engine::use_inspected(&session, &view);
+    let inspected = effects::editor::use_inspected(&session, &view);
     let keys = Keys {
         ui: ui.clone(),
         session: session.clone(),
@@ -106,53 +96,26 @@ fn frame(props: &Props) -> Html {
     };
 
     let own = !embedded && session.saves_documents();
-    effects::browser::use_worker(&ui, !embedded && session.saves_terminals());
-    effects::browser::use_theme(&prefs);
-    effects::browser::use_shortcuts(&keys);
+    effects::browser::use_window(&ui, !embedded && session.saves_terminals());
+    effects::browser::use_prefs(&ui, &prefs);
+    crate::keys::use_shortcuts(&keys);
     effects::browser::use_address(&ui, &session, &view, embedded);
     crate::learn::article::use_links(&ui);
-    effects::snapshot::use_file(&ui, &view);
-    effects::page::use_effects(&ui, &session, &view, &channels);
     effects::highlight::use_pin(&ui, &session, &view, &inspected);
-    effects::stepping::use_step_commands(&view);
     effects::stepping::use_play(&ui, &session, &view);
     effects::sizing::use_run(&ui, &view);
     effects::editor::use_documents(&ui, &view, own);
-    effects::course::use_course(&ui, &session, &view);
 
     let followed =
         DefaultField(crate::state::inspected::followed(&session, &view, &inspected).map(Into::into));
     let slides = &session.slides;
-    let on_script = session.on_script().filter(|_| view.frame.presenting);
-    // A presentation has captions in place of the lesson's panel, and a demonstration has no steps yet.
-    let lesson = session.lesson.clone().filter(|_| slides.show.is_none() && !view.cluster.records_steps);
-    let mode = match &lesson {
-        _ if on_script.is_some() => Mode::Slide,
-        _ if embedded => Mode::Embed,
-        _ if view.teach == Some(TeachTab::Editor) => Mode::Editor,
-        Some(_) => Mode::Lesson,
-        None => Mode::Normal,
-    };
-    let is_replay = session.kind == ClusterKind::Replay;
     let bars = i32::from(ui.server.several) + i32::from(session.kind.is_for_teacher());
-    let controls_clock = is_replay || step::controls_clock(&session, &view);
-    let layout = Layout::new(window, mode, &view.frame, bars, controls_clock);
-    // The step of a replay is wherever the learner was.
-    let reading = |lesson: &protocol::lesson::Lesson| match is_replay {
-        true => lesson.steps.len().saturating_sub(1),
-        false => step::reading(lesson, &view),
-    };
-    let course = (!session.kind.is_for_teacher() && view.teach.is_none()).then(|| session.course.clone());
+    let layout = Layout::new(view.environment.window, mode, &view.frame, bars, controls_clock);
     // These follow the clock, so they need updates from an idle cluster too (web/js/worker-client.ts).
     let live = match view.active_scenario().is_some() {
         true => Some("always"),
         false => (view.view_kind == protocol::ViewKind::Raft).then_some("visible"),
     };
-    let can_focus = mode == Mode::Lesson
-        && !is_replay
-        && session.lesson.as_ref().is_some_and(|l| step::is_focused(l, &view));
-    let is_focused = can_focus && !view.frame.lesson.all_controls;
-    let can_hide = can_focus || view.shows_view() && ViewParts::of_lesson(&session, &view).is_some();
     let has_menu = view.shows_view() && !(layout.has_rail() || layout.presenting || embedded || is_focused);
     // Under a lesson, a phone has no height to spare for it.
     let menu_in_top_bar = layout.narrow && mode == Mode::Lesson;
@@ -206,7 +169,7 @@ fn frame(props: &Props) -> Html {
                             show={slides.show.clone()}
                             command={terminals::last_command(view.frame.terminal).filter(|_| !slides.is_pending())}
                         >
-                            if on_script.is_none() && !embedded { { status.clone() } }
+                            if slide.is_none() && !embedded { { status.clone() } }
                         </Presenter>
                     } else if !embedded {
                         <TopBar
@@ -216,9 +179,8 @@ fn frame(props: &Props) -> Html {
                             query={view.search.clone()}
                             prefs={prefs.clone()}
                             saved={session.saved_revision()}
-                            focus={crate::state::share::focus(&session, &view.stepper)}
                             narrow={layout.narrow}
-                            is_focused={can_hide.then_some(!view.frame.lesson.all_controls)}
+                            is_focused={hides_controls}
                         >
                             if has_menu && menu_in_top_bar {
                                 <ViewMenu ui={ui.clone()} current={view.view_kind} />
@@ -232,22 +194,30 @@ fn frame(props: &Props) -> Html {
                     if let Some(panel) = view.panel {
                         <Sheet ui={ui.clone()} {panel} session={session.clone()} view={view.clone()} />
                     }
-                    if let Some(lesson) = lesson {
+                    if let Some((lesson, index)) = panel {
                         <LessonPanel
                             ui={ui.clone()}
-                            index={reading(&lesson)}
+                            {index}
                             {lesson}
-                            {course}
+                            course={is_learner.then(|| session.course.clone())}
                             shows_editor={layout.dock == layout::Dock::Row || view.frame.drawer_tab == Tab::Editor}
                             session={session.clone()}
                             view={view.clone()}
                         />
                     }
-                    <Teach ui={ui.clone()} tab={view.teach} narrow={layout.narrow} />
+                    <Teach
+                        ui={ui.clone()}
+                        tab={view.teach}
+                        results={session.teach.results.clone()}
+                        narrow={layout.narrow}
+                    />
                     <ExerciseEditor
                         ui={ui.clone()}
                         visible={mode == Mode::Editor}
-                        cluster={Cluster::of(&session)}
+                        editor={session.teach.editor.clone()}
+                        lessons={session.course.built_in.clone()}
+                        preview={session.lesson.clone().filter(|_| session.runs_preview())}
+                        is_library_stored={session.teach.is_library_stored}
                     />
                     // The two above can render nothing. Yew then inserts a new panel before the node that last followed
                     // them, and panics if the same render has removed it. This empty text always stays.
@@ -281,13 +251,13 @@ fn frame(props: &Props) -> Html {
                     />
                     if layout.dock == layout::Dock::Pages { { navigation::pages(&ui, &view) } }
                     if slides.is_pending() && layout.presenting {
-                        { slide::preparing(t) }
-                    } else if let Some(show) = on_script.cloned() {
+                        { teach::slide::preparing(t) }
+                    } else if let Some(show) = slide.clone() {
                         <SlidePanels ui={ui.clone()} {show} view={view.clone()} />
                     }
                     <FileDialog ui={ui.clone()} view={view.clone()} />
-                    if let Some(naming) = session.course.naming.clone() {
-                        <NameDialog ui={ui.clone()} {naming} />
+                    if let Some((assignment, _)) = session.course.naming.clone() {
+                        <NameDialog ui={ui.clone()} {assignment} learner={session.course.learner.clone()} />
                     }
                     if view.frame.palette {
                         <Palette
@@ -301,7 +271,7 @@ fn frame(props: &Props) -> Html {
                     if embedded {
                         <footer class="embed-footer">
                             <h1 class="visually-hidden">{ t.s(terms::view(view.view_kind)) }</h1>
-                            if on_script.is_none() { { status } }
+                            if slide.is_none() { { status } }
                             <a
                                 href={host::place() + &answer.unwrap_or_default()}
                                 target="_blank"

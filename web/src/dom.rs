@@ -1,6 +1,6 @@
 //! Finds, focuses and scrolls to the elements of the page.
 
-use wasm_bindgen::JsCast;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 
 fn document() -> Option<web_sys::Document> {
@@ -9,6 +9,13 @@ fn document() -> Option<web_sys::Document> {
 
 fn find(selector: &str) -> Option<HtmlElement> {
     document()?.query_selector(selector).ok().flatten()?.dyn_into().ok()
+}
+
+/// Returns the window's width and height in px.
+pub fn window_size() -> (i32, i32) {
+    let px = |value: Result<JsValue, JsValue>| value.ok().and_then(|v| v.as_f64()).unwrap_or(0.0) as i32;
+    let window = gloo::utils::window();
+    (px(window.inner_width()), px(window.inner_height()))
 }
 
 /// Reports whether any element matches `selector`.

@@ -4,12 +4,15 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use gloo::events::{EventListener, EventListenerOptions};
+use gloo::utils::window;
 use protocol::ViewKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
+use yew::prelude::{hook, use_effect_with, use_mut_ref};
 
-use crate::actions::{changes, present, primary, step};
 use crate::dom::{exists, focus, next_region, press};
+use crate::effects::terminals;
 use crate::host;
 use crate::state::Ptr;
 use crate::state::components::field_footer;
@@ -18,12 +21,11 @@ use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::{Highlight, HighlightAction, parent, related};
 use crate::state::inspected::Inspected;
 use crate::state::learn::LearnPage;
+use crate::state::page::{SlideIntent, SteppingIntent};
 use crate::state::session::Session;
-use crate::state::stepper::Position;
-use crate::state::teach::slides::SlideAction;
+use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, Panel, View, ViewAction};
 use crate::store::Handle;
-use crate::terminals;
 use crate::ui::Ui;
 
 /// The keys that open the views, in the order of `ViewKind::ALL`. Any further view has none.
@@ -75,12 +77,12 @@ impl Keys {
                 || transport::start_screen_has_primary(&self.session, &self.view);
             match within(e, ".cm-editor") {
                 true if self.session.lesson.is_some() => _ = press(".file-buttons [data-do=apply]"),
-                true => primary::press_in_editor(&self.ui, &self.session, &self.view),
+                true => self.ui.dispatch(SteppingIntent::PrimaryInEditor),
                 false if exists(".in-lesson") && !exists(".transport") => {
                     _ = press(".lesson .button.primary:enabled")
                 }
                 false if !has_primary => {}
-                false => primary::press(&self.ui, &self.session, &self.view),
+                false => self.ui.dispatch(SteppingIntent::Primary),
             }
             e.prevent_default();
             return;
@@ -89,7 +91,7 @@ impl Keys {
             return;
         }
         if command && matches!(e.key().as_str(), "k" | "K") && !within(e, ".xterm") {
-            self.ui.view.dispatch(ViewAction::Frame(FrameAction::Palette(!self.view.frame.palette)));
+            self.ui.dispatch(ViewAction::Frame(FrameAction::Palette(!self.view.frame.palette)));
             e.prevent_default();
             return;
         }
@@ -131,20 +133,20 @@ impl Keys {
         let is_free = !typing(e) && !e.default_prevented();
         let action = match e.key().as_str() {
             _ if slides.show.is_none() && !slides.is_pending() || e.shift_key() => return false,
-            "PageDown" => SlideAction::Forward,
-            "PageUp" => SlideAction::Back,
+            "PageDown" => SlideIntent::Forward,
+            "PageUp" => SlideIntent::Back,
             // A clicker's button for starting a slide show would reload the page.
             "F5" => return true,
             _ if !is_free => return false,
-            "ArrowRight" | "ArrowDown" => SlideAction::Forward,
-            " " | "Enter" if !pressing(e) => SlideAction::Forward,
-            "ArrowLeft" | "ArrowUp" => SlideAction::Back,
+            "ArrowRight" | "ArrowDown" => SlideIntent::Forward,
+            " " | "Enter" if !pressing(e) => SlideIntent::Forward,
+            "ArrowLeft" | "ArrowUp" => SlideIntent::Back,
             // These would move the cluster, and some clickers have a button that sends the first.
             "." | "," | "Home" | "End" if self.session.on_script().is_some() => return true,
             _ => return false,
         };
         if !e.repeat() && !slides.is_pending() {
-            present::press(&self.ui, action);
+            self.ui.dispatch(action);
             focus("#region-main");
         }
         true
@@ -155,23 +157,23 @@ impl Keys {
     pub fn escape(&self) {
         let stored = matches!(self.view.view_kind, ViewKind::Keys | ViewKind::Bytes);
         if self.view.panel.is_some() {
-            self.ui.view.dispatch(ViewAction::Panel(None));
+            self.ui.dispatch(ViewAction::Panel(None));
         } else if self.view.frame.expanded {
             self.ui.frame(FrameAction::Expand(false));
         } else if self.view.learn.is_some() {
-            self.ui.view.dispatch(ViewAction::Learn(None));
+            self.ui.dispatch(ViewAction::Learn(None));
             focus("[data-do=learn], [data-page=learn]");
         } else if self.view.frame.presenting && !host::embedded() {
             self.ui.frame(FrameAction::Present(false));
         } else if self.chosen().is_some() {
-            self.ui.highlight.dispatch(HighlightAction::Pin(None));
+            self.ui.dispatch(HighlightAction::Pin(None));
         } else if self.view.stepper.stage_selected(&self.session.path) {
-            step::show(&self.ui, &self.session, Position::Latest);
+            self.ui.stepper(StepperAction::Go(self.session.trace(), Position::Latest));
         } else if self.session.is_rewound() {
-            step::return_to_now(&self.ui, &self.session);
+            self.ui.dispatch(SteppingIntent::Last);
         } else if stored && (self.view.cluster.keys.at.is_some() || self.view.cluster.keys.revision.is_some())
         {
-            self.ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
+            self.ui.dispatch(ViewAction::Keys(KeysAction::At(None)));
         }
     }
 
@@ -184,28 +186,22 @@ impl Keys {
                 return false;
             }
             // Presentation clickers send these keys.
-            "PageDown" if frame.presenting => primary::press(ui, s, &self.view),
+            "PageDown" if frame.presenting => ui.dispatch(SteppingIntent::Primary),
             "PageUp" if frame.presenting => return self.press("ArrowLeft", false),
             // The cluster has not started.
             "ArrowRight" | "ArrowLeft" | "." | "," | " " | "Home" | "End" if !s.is_usable() => {
                 return false;
             }
-            "ArrowRight" => primary::step_forward(ui, s, &self.view),
-            "ArrowLeft" => step::back(ui, s, &self.view),
-            "." => step::next_event(ui),
-            "," => step::previous_event(ui, s),
-            " " => step::toggle_run(ui, s, &self.view),
-            "Home" if let Some(cursor) = transport::write_cursor(&self.view) => {
-                changes::select(ui, cursor.first)
-            }
-            "Home" => step::first(ui, s),
-            "End" if let Some(cursor) = transport::write_cursor(&self.view).filter(|_| !s.is_rewound()) => {
-                changes::select(ui, cursor.last)
-            }
-            "End" => step::return_to_now(ui, s),
+            "ArrowRight" => ui.dispatch(SteppingIntent::Forward),
+            "ArrowLeft" => ui.dispatch(SteppingIntent::Back),
+            "." => ui.dispatch(SteppingIntent::NextEvent),
+            "," => ui.dispatch(SteppingIntent::PreviousEvent),
+            " " => ui.dispatch(SteppingIntent::ToggleRun),
+            "Home" => ui.dispatch(SteppingIntent::First),
+            "End" => ui.dispatch(SteppingIntent::Last),
             _ if let Some(at) = VIEW_KEYS.iter().position(|digit| *digit == key) => {
                 let Some(view_kind) = ViewKind::ALL.get(at) else { return false };
-                ui.view.dispatch(ViewAction::Show(*view_kind));
+                ui.dispatch(ViewAction::Show(*view_kind));
             }
             "`" => self.terminal(None),
             "[" | "]" => self.group(key == "]"),
@@ -220,9 +216,9 @@ impl Keys {
                     copy(&self.inspected, path, shift);
                 }
             }
-            "t" | "T" => ui.view.dispatch(ViewAction::Table(!self.view.presentation().table)),
+            "t" | "T" => ui.dispatch(ViewAction::Table(!self.view.presentation().table)),
             "l" | "L" => {
-                ui.view.dispatch(ViewAction::Learn(self.view.learn.is_none().then_some(LearnPage::Index)))
+                ui.dispatch(ViewAction::Learn(self.view.learn.is_none().then_some(LearnPage::Index)))
             }
             "y" | "Y" => {
                 let editing = exists(".editor-pane:not([hidden])");
@@ -231,7 +227,7 @@ impl Keys {
             "+" | "=" if frame.presenting => ui.frame(FrameAction::Resize(1)),
             "-" if frame.presenting => ui.frame(FrameAction::Resize(-1)),
             "p" | "P" if !host::embedded() => ui.frame(FrameAction::Present(!frame.presenting)),
-            "?" => ui.view.dispatch(ViewAction::TogglePanel(Panel::Help)),
+            "?" => ui.dispatch(ViewAction::TogglePanel(Panel::Help)),
             _ => return false,
         }
         true
@@ -254,7 +250,7 @@ impl Keys {
         let next =
             if into { value.fields.iter().map(|f| f.path.as_str()).find(inside) } else { parent(active) };
         if let Some(next) = next {
-            self.ui.highlight.dispatch(HighlightAction::Pin(Some(next.into())));
+            self.ui.dispatch(HighlightAction::Pin(Some(next.into())));
         }
     }
 
@@ -263,7 +259,7 @@ impl Keys {
         let subject = self.inspected.value_or_text();
         let next = subject.and_then(|v| field_footer::neighbour(&v, self.chosen().as_deref(), by));
         if let Some(next) = next {
-            self.ui.highlight.dispatch(HighlightAction::Pin(Some(next.into())));
+            self.ui.dispatch(HighlightAction::Pin(Some(next.into())));
         }
     }
 }
@@ -280,4 +276,22 @@ fn copy(inspected: &Inspected, path: &str, with_path: bool) {
 fn message(choice: &str) -> bool {
     press(&format!(".held-message:focus-within [data-do={choice}]"))
         || press(&format!(".held-message [data-do={choice}]"))
+}
+
+/// Handles the keyboard shortcuts, always with the latest state.
+#[hook]
+pub fn use_shortcuts(keys: &Keys) {
+    let latest = use_mut_ref(|| keys.clone());
+    latest.replace(keys.clone());
+    use_effect_with((), move |()| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let listener = EventListener::new_with_options(&window(), "keydown", options, move |e| {
+            // Handling a key can render the page, which replaces `latest`.
+            let keys = latest.borrow().clone();
+            if let Some(e) = e.dyn_ref() {
+                keys.handle(e);
+            }
+        });
+        move || drop(listener)
+    });
 }

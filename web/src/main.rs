@@ -1,6 +1,5 @@
 //! The page: Yew views of a cluster that runs in a worker. It reaches the engine only through `protocol`.
 
-mod actions;
 mod address;
 mod app;
 mod components;
@@ -12,18 +11,12 @@ mod highlight;
 mod host;
 mod keys;
 mod learn;
-mod prefs;
-mod query;
-mod receive;
+mod links;
 mod state;
 mod store;
 mod teach;
-mod terminals;
 mod ui;
 mod views;
-
-use protocol::Config;
-use protocol::host::Boot;
 
 /// The heap that is reserved at startup, in bytes. Unused pages cost nothing.
 const HEAP: usize = 12 << 20;
@@ -35,9 +28,8 @@ fn main() {
     }));
     // Grow the memory once, because each growth can trigger a garbage collection in the middle of a frame.
     drop(std::hint::black_box(Vec::<u8>::with_capacity(HEAP)));
-    let boot = protocol::encode(&Boot { config: Config::page(), ..Boot::default() });
     host::pending::watch_renderer();
-    host::start(&boot);
+    effects::start();
     // A new worker gets its messages only between this thread's tasks, so yield to start the cluster before rendering.
     host::timeout(0, draw).forget();
 }

@@ -1,79 +1,80 @@
 //! Connects the state of `page_state`, which does not depend on Yew, to the components.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::state::Ptr;
-use crate::state::highlight::{Highlight, HighlightAction};
+use crate::state::highlight::Highlight;
 use crate::state::page::{Effect, Message, Page, update};
-use crate::state::session::{Session, SessionAction};
-use crate::state::teach::results::{self, Results};
-use crate::state::view::{View, ViewAction};
+use crate::state::session::Session;
+use crate::state::view::View;
 
-/// Reads a state.
+/// Reads a part of the state.
 pub type Handle<T> = UseReducerHandle<Store<T>>;
 
-/// Dispatches the actions of the highlighted field.
-pub type HighlightDispatcher = UseReducerDispatcher<Store<Highlight>>;
+/// Replaces a part of the state.
+pub type Setter<T> = UseReducerDispatcher<Store<T>>;
 
-/// Dispatches one type of action to the page. As a property, it does not change with the state.
-pub type Dispatcher<A> = Ptr<Dispatch<A>>;
+/// Sends messages to the page. As a property, it does not change with the state.
+#[derive(Clone)]
+pub struct Dispatcher(Rc<Owner>);
 
-/// See [`Dispatcher`].
-pub struct Dispatch<A>(Callback<A>);
+struct Owner {
+    page: RefCell<Page>,
+    perform: fn(&Dispatcher, Effect),
+    setters: OnceCell<(Setter<Session>, Setter<View>, Setter<Highlight>)>,
+}
 
-impl<A> Dispatch<A> {
-    /// Applies an action, and performs its effects.
-    pub fn dispatch(&self, action: A) {
-        self.0.emit(action);
+impl PartialEq for Dispatcher {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-/// The ways into and out of the page's [`update`].
-pub struct Channels {
-    pub send: Callback<Message>,
-    pub session: Dispatcher<SessionAction>,
-    pub view: Dispatcher<ViewAction>,
-    /// Performs the effects. The root component sets it whenever it renders.
-    pub perform: Rc<RefCell<Callback<Effect>>>,
+impl Dispatcher {
+    /// Applies a message, and performs its effects. An effect that has its result at once is applied before the next.
+    pub fn dispatch(&self, message: impl Into<Message>) {
+        let effects = update(&mut self.0.page.borrow_mut(), message.into());
+        self.publish(effects);
+    }
+
+    fn publish(&self, effects: Vec<Effect>) {
+        let Owner { page, perform, setters } = &*self.0;
+        let (session, view, highlight) = setters.get().expect("they are set before the first message");
+        session.dispatch(page.borrow().session().clone());
+        view.dispatch(page.borrow().view().clone());
+        highlight.dispatch(page.borrow().highlight().clone());
+        effects.into_iter().for_each(|effect| perform(self, effect));
+    }
 }
 
 /// Owns the page's state. Its parts have separate handles, so that a component renders only for those that it takes.
 #[hook]
-pub fn use_page<F: FnOnce() -> Page>(initial: F) -> (Handle<Session>, Handle<View>, Rc<Channels>) {
-    let page = use_mut_ref(initial);
-    let session = use_reducer(|| Store(page.borrow().session().clone()));
-    let view = use_reducer(|| Store(page.borrow().view().clone()));
-    let channels = use_memo((), |()| {
-        let perform = Rc::<RefCell<Callback<Effect>>>::default();
-        let (session, view, performer) = (session.dispatcher(), view.dispatcher(), perform.clone());
-        let send = Callback::from(move |message| {
-            let effects = update(&mut page.borrow_mut(), message);
-            session.dispatch(page.borrow().session().clone());
-            view.dispatch(page.borrow().view().clone());
-            let perform = performer.borrow().clone();
-            effects.into_iter().for_each(|effect| perform.emit(effect));
-        });
-        let session = Ptr::new(Dispatch(send.reform(Message::Session)));
-        Channels { session, view: Ptr::new(Dispatch(send.reform(Message::View))), send, perform }
+pub fn use_page(
+    highlight: Setter<Highlight>,
+    load: fn() -> (Page, Vec<Effect>),
+    perform: fn(&Dispatcher, Effect),
+) -> (Handle<Session>, Handle<View>, Dispatcher) {
+    let start = use_memo((), |()| {
+        let (page, effects) = load();
+        (
+            Dispatcher(Rc::new(Owner { page: page.into(), perform, setters: OnceCell::new() })),
+            RefCell::new(effects),
+        )
     });
-    (session, view, channels)
+    let dispatcher = start.0.clone();
+    let session = use_reducer(|| Store(dispatcher.0.page.borrow().session().clone()));
+    let view = use_reducer(|| Store(dispatcher.0.page.borrow().view().clone()));
+    dispatcher.0.setters.get_or_init(|| (session.dispatcher(), view.dispatcher(), highlight));
+    use_effect_with((), move |()| start.0.publish(start.1.take()));
+    (session, view, dispatcher)
 }
 
-/// A state of `page_state`, wrapped so that this crate can implement [`Reducible`] for it.
+/// A part of the state, wrapped so that this crate can implement [`Reducible`] for it.
 #[derive(Default, PartialEq)]
 pub struct Store<T>(Rc<T>);
-
-impl<T> Store<T> {
-    /// Runs a reducer. If that returns the same `Rc`, so does this, and Yew does not render.
-    fn apply<A>(self: Rc<Self>, reduce: fn(Rc<T>, A) -> Rc<T>, action: A) -> Rc<Self> {
-        let next = reduce(self.0.clone(), action);
-        if Rc::ptr_eq(&next, &self.0) { self } else { Rc::new(Store(next)) }
-    }
-}
 
 impl<T> Deref for Store<T> {
     type Target = T;
@@ -83,34 +84,11 @@ impl<T> Deref for Store<T> {
     }
 }
 
-impl Reducible for Store<Session> {
-    type Action = Rc<Session>;
+impl<T> Reducible for Store<T> {
+    type Action = Rc<T>;
 
-    fn reduce(self: Rc<Self>, next: Self::Action) -> Rc<Self> {
-        self.apply(|_, next| next, next)
-    }
-}
-
-impl Reducible for Store<View> {
-    type Action = Rc<View>;
-
-    fn reduce(self: Rc<Self>, next: Self::Action) -> Rc<Self> {
-        self.apply(|_, next| next, next)
-    }
-}
-
-impl Reducible for Store<Highlight> {
-    type Action = HighlightAction;
-
-    fn reduce(self: Rc<Self>, action: Self::Action) -> Rc<Self> {
-        self.apply(Highlight::reduce, action)
-    }
-}
-
-impl Reducible for Store<Results> {
-    type Action = results::Action;
-
-    fn reduce(self: Rc<Self>, action: Self::Action) -> Rc<Self> {
-        self.apply(Results::reduce, action)
+    /// Returns itself for the same `Rc`, so that Yew does not render.
+    fn reduce(self: Rc<Self>, next: Rc<T>) -> Rc<Self> {
+        if Rc::ptr_eq(&next, &self.0) { self } else { Rc::new(Store(next)) }
     }
 }

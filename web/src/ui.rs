@@ -5,14 +5,15 @@ use yew::prelude::*;
 use crate::state::components::api_server::SelectedServer;
 pub use crate::state::components::icon::Icon;
 use crate::state::frame::FrameAction;
-use crate::state::session::{Guidance, SessionAction};
+use crate::state::page::Message;
+use crate::state::session::Guidance;
 use crate::state::stepper::StepperAction;
 use crate::state::view::ViewAction;
 use crate::state::views::parts::ViewParts;
-use crate::store::{Dispatcher, HighlightDispatcher};
+use crate::store::Dispatcher;
 use i18n::T;
 
-/// The translations and the dispatchers. It changes only with the language, the API server and who uses the view.
+/// The translations and the dispatcher. It changes only with the language, the API server and who uses the view.
 #[derive(Clone, PartialEq)]
 pub struct Ui {
     pub t: T,
@@ -20,12 +21,21 @@ pub struct Ui {
     pub guidance: Guidance,
     /// What is asked of the current view.
     pub parts: ViewParts,
-    pub view: Dispatcher<ViewAction>,
-    pub highlight: HighlightDispatcher,
-    pub session: Dispatcher<SessionAction>,
+    pub dispatcher: Dispatcher,
 }
 
 impl Ui {
+    /// Sends a message to the page.
+    pub fn dispatch(&self, message: impl Into<Message>) {
+        self.dispatcher.dispatch(message);
+    }
+
+    /// Returns an event handler that sends a message.
+    pub fn on<E>(&self, message: impl Into<Message> + Clone + 'static) -> Callback<E> {
+        let dispatcher = self.dispatcher.clone();
+        Callback::from(move |_| dispatcher.dispatch(message.clone()))
+    }
+
     /// Reports whether a lesson is running.
     pub fn in_lesson(&self) -> bool {
         self.guidance != Guidance::Free
@@ -43,12 +53,12 @@ impl Ui {
 
     /// Changes the frame.
     pub fn frame(&self, action: FrameAction) {
-        self.view.dispatch(ViewAction::Frame(action));
+        self.dispatch(ViewAction::Frame(action));
     }
 
     /// Changes the position in the followed request, or the stepping options.
     pub fn stepper(&self, action: StepperAction) {
-        self.view.dispatch(ViewAction::Stepper(action));
+        self.dispatch(ViewAction::Stepper(action));
     }
 
     /// Returns a click handler that changes the frame.

@@ -5,12 +5,10 @@ use protocol::query::{ApiServer, ProcessState, Request};
 use protocol::{Fault, ViewKind};
 use yew::prelude::*;
 
-use crate::actions::{cluster, step};
 use crate::state::Ptr;
-use crate::state::following::{self, ServerRequest};
+use crate::state::page::ClusterIntent;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
-use crate::state::views::watch_cache::CacheAction;
 use crate::ui::{Seg, Ui};
 
 /// Whether what a view shows or does depends on the selected API server.
@@ -33,14 +31,11 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
         false => format!("{} {}", index + 1, state(server)).into(),
     };
     let options: Vec<_> = all.iter().enumerate().map(option).collect();
+    let chooser = ui.clone();
     let process = || selected.process.name.clone();
     let fault = |name: &str, label: Msg, fault: Fault| {
         html! {
-            <button
-                class="button small"
-                data-fault={name.to_owned()}
-                onclick={move |_| cluster::inject(fault.clone())}
-            >
+            <button class="button small" data-fault={name.to_owned()} onclick={ui.on(fault)}>
                 { t.s(label) }
             </button>
         }
@@ -52,7 +47,7 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
                 label={t.s(msg::SERVERS_ONE)}
                 {options}
                 chosen={ui.server.index}
-                choose={choose(ui, session, view, requests)}
+                choose={move |index| chooser.dispatch(ClusterIntent::SelectServer(index, requests.clone()))}
             />
             <code class="label" lang="en">{ &selected.url }</code>
             if !selected.process.alive {
@@ -72,33 +67,13 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
     }
 }
 
-/// Returns the handler that selects a server. A view of a request then shows the user's latest to it, or none.
-fn choose(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>) -> Callback<usize> {
-    let decide = |server: &ApiServer| following::for_server(session, view, &requests, &server.process.name);
-    let decisions: Vec<_> = session.cluster.apiservers.iter().map(decide).collect();
-    let ui = ui.clone();
-    Callback::from(move |index: usize| {
-        ui.view.dispatch(ViewAction::ApiServer(index));
-        match decisions[index] {
-            ServerRequest::Keep => {}
-            ServerRequest::Follow(trace) => step::follow(&ui, trace),
-            ServerRequest::Unfollow => step::unfollow(&ui),
-        }
-    })
-}
-
 /// Renders a link to the view that explains each disagreement.
 fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
-    let (t, view) = (ui.t, ui.view.clone());
+    let (t, view) = (ui.t, ui.dispatcher.clone());
     let lagging: Vec<_> =
         all.iter().enumerate().filter_map(|(i, server)| Some((i, server.lagging_caches.first()?))).collect();
     let lag = lagging.first().map(|&(index, resource)| {
-        let (resource, view) = (resource.clone(), ui.view.clone());
-        let onclick = move |_| {
-            view.dispatch(ViewAction::ApiServer(index));
-            view.dispatch(ViewAction::Cache(CacheAction::Resource(resource.clone())));
-            view.dispatch(ViewAction::Show(ViewKind::Cache));
-        };
+        let onclick = ui.on(ClusterIntent::OpenCache(index, resource.clone()));
         let numbers: Vec<_> = lagging.iter().map(|(index, _)| (index + 1).to_string()).collect();
         html! {
             <button class="link" data-cell="cache-lags" {onclick}>

@@ -1,22 +1,23 @@
 //! The bar of a cluster that real programs connect to.
 
 use i18n::{msg, say};
+use protocol::Input;
 use protocol::query::Program;
+use protocol::worker::Request;
 use yew::prelude::*;
 
-use crate::actions::cluster;
 use crate::components::text_field::TextField;
 use crate::host;
 use crate::state::components::connection::{Status, WATCH_DELAY};
+use crate::state::page::ClusterIntent;
 use crate::state::session::Session;
 use crate::ui::Ui;
 
 /// Says how to connect or why programs wait, and offers to delay each one's watches.
 pub fn bar(ui: &Ui, session: &Session) -> Html {
     let (t, status) = (ui.t, Status::of(session, host::date()));
-    let catch_up = status.remedy().zip(session.relay.clone()).map(|(label, relay)| {
-        let ui = ui.clone();
-        let onclick = move |_| cluster::catch_up(&ui, &relay);
+    let catch_up = status.remedy().filter(|_| session.relay.is_some()).map(|label| {
+        let onclick = ui.on(ClusterIntent::CatchUp);
         html! { <button class="button small" data-do="catch-up" {onclick}>{ t.s(label) }</button> }
     });
     let relay = session.relay.as_ref().filter(|_| status != Status::Rewound);
@@ -34,12 +35,12 @@ pub fn bar(ui: &Ui, session: &Session) -> Html {
                 if !session.cluster.programs.is_empty() {
                     <div class="delays" role="group" aria-labelledby="delay-watches">
                         <span id="delay-watches">{ say!(t, msg::CONNECTION_DELAY, n = WATCH_DELAY) }</span>
-                        { for session.cluster.programs.iter().map(delay) }
+                        { for session.cluster.programs.iter().map(|program| delay(ui, program)) }
                     </div>
                 }
             } else if status == Status::Disconnected {
                 <span class="spacer" />
-                <button class="button small" data-do="own" onclick={|_| cluster::leave_guest()}>
+                <button class="button small" data-do="own" onclick={ui.on(Request::LeaveGuest)}>
                     { t.s(msg::CLUSTER_OWN) }
                 </button>
             }
@@ -47,9 +48,10 @@ pub fn bar(ui: &Ui, session: &Session) -> Html {
     }
 }
 
-fn delay(Program { name, watch_delay }: &Program) -> Html {
+fn delay(ui: &Ui, Program { name, watch_delay }: &Program) -> Html {
     let (program, is_delayed) = (name.clone(), *watch_delay > 0);
-    let onchange = move |_| cluster::delay_watches(&program, if is_delayed { 0 } else { WATCH_DELAY });
+    let onchange = ui
+        .on(Input::DelayWatches { program, delay: if is_delayed { 0 } else { WATCH_DELAY * 1_000_000_000 } });
     html! {
         <label key={&**name} class="row" lang="en">
             <input type="checkbox" checked={is_delayed} {onchange} />

@@ -62,7 +62,7 @@ pub fn diff_view(props: &Props) -> Html {
             LineKind::Folded => ("folded", "…", Some(msg::DIFF_FOLDED)),
             LineKind::Invalid => ("invalid", "✕", Some(msg::DIFF_INVALID)),
         };
-        let (link, path) = (props.ui.highlight.clone(), std::rc::Rc::<str>::from(line.path.as_str()));
+        let (link, path) = (props.ui.dispatcher.clone(), std::rc::Rc::<str>::from(line.path.as_str()));
         let (pin, pinned) = (link.clone(), path.clone());
         let is_field = line.kind != LineKind::Context && !line.path.is_empty();
         let onclick = is_field.then_some(move |_| pin.dispatch(HighlightAction::Toggle(pinned.clone())));
@@ -93,7 +93,7 @@ pub fn diff_view(props: &Props) -> Html {
             </li>
         }
     };
-    let (link, list) = (props.ui.highlight.clone(), use_node_ref());
+    let (link, list) = (props.ui.dispatcher.clone(), use_node_ref());
     let (expanded, focus) = (expanded.setter(), list.clone());
     let expand = move |_| {
         // The button is about to disappear.

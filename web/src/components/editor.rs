@@ -1,37 +1,21 @@
 //! The editor: CodeMirror, with diagnostics, completions and field highlights from the engine.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use js_sys::Array;
+use protocol::Diagnostic;
 use protocol::query::{Form, Value};
-use protocol::{Diagnostic, Event};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-use crate::actions::edit;
+use crate::effects::suggestions;
 use crate::highlight::use_highlight;
 use crate::host::{self, Editor, Hooks};
 use crate::state::Ptr;
 use crate::state::highlight::{Highlight, HighlightAction};
+use crate::state::page::CommandIntent;
 use crate::state::view::{Doc, DocumentAction, ViewAction};
 use crate::ui::Ui;
-
-thread_local! {
-    static OPEN: RefCell<Option<Editor>> = const { RefCell::new(None) };
-}
-
-/// Passes the engine's completions to the editor.
-pub fn deliver(event: &Event) {
-    if let Event::Suggestions { from, list, .. } = event {
-        let words: Array =
-            list.iter().map(|s| Array::of2(&s.text.as_str().into(), &s.detail.as_str().into())).collect();
-        let editor = OPEN.with(|open| open.borrow().clone());
-        if let Some(editor) = editor {
-            editor.suggestions(*from, &words);
-        }
-    }
-}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -80,26 +64,28 @@ pub fn manifest_editor(props: &Props) -> Html {
             let path = move |field: i32| -> Option<Rc<str>> {
                 usize::try_from(field).ok().and_then(|i| fields.borrow().get(i).cloned())
             };
-            let view = ui.view.clone();
+            let view = ui.dispatcher.clone();
             let changed = Closure::<dyn FnMut(String)>::new(move |text: String| {
                 view.dispatch(ViewAction::Editor(DocumentAction::Text(text.into())));
             });
-            let (save_ui, save_doc) = (ui.clone(), doc.clone());
-            let save = Closure::<dyn FnMut()>::new(move || edit::save(&save_ui, &save_doc.borrow()));
-            let (link, find) = (ui.highlight.clone(), path.clone());
+            let (saver, asker) = (ui.clone(), ui.clone());
+            let save = Closure::<dyn FnMut()>::new(move || saver.dispatch(CommandIntent::Save));
+            let (link, find) = (ui.dispatcher.clone(), path.clone());
             let over =
                 Closure::<dyn FnMut(i32)>::new(move |f| link.dispatch(HighlightAction::Hover(find(f))));
-            let (link, find) = (ui.highlight.clone(), path.clone());
+            let (link, find) = (ui.dispatcher.clone(), path.clone());
             let cursor =
                 Closure::<dyn FnMut(i32)>::new(move |f| link.dispatch(HighlightAction::Hover(find(f))));
-            let (link, find) = (ui.highlight.clone(), path);
+            let (link, find) = (ui.dispatcher.clone(), path);
             let pin = Closure::<dyn FnMut(i32)>::new(move |f| {
                 if let Some(path) = find(f) {
                     link.dispatch(HighlightAction::Toggle(path));
                 }
             });
             let leave = Closure::<dyn FnMut(bool)>::new(crate::dom::next_region);
-            let suggest = Closure::<dyn FnMut(String, u32)>::new(edit::suggest);
+            let suggest = Closure::<dyn FnMut(String, u32)>::new(move |text, at| {
+                asker.dispatch(CommandIntent::Suggest(text, at))
+            });
             if let Some(element) = node.cast::<web_sys::HtmlElement>() {
                 let hooks = Hooks::new()
                     .function("changed", changed.as_ref().unchecked_ref())
@@ -115,7 +101,7 @@ pub fn manifest_editor(props: &Props) -> Html {
                 let text = doc.borrow().text.clone();
                 host::then(host::open_editor(&element, &text, &hooks), move |opened| {
                     let opened: Editor = opened.unchecked_into();
-                    OPEN.with(|open| *open.borrow_mut() = Some(opened.clone()));
+                    suggestions::replace_editor(Some(opened.clone()));
                     editor.set(Some(opened));
                 });
             }
@@ -129,7 +115,7 @@ pub fn manifest_editor(props: &Props) -> Html {
                 _suggest: suggest,
             });
             move || {
-                if let Some(editor) = OPEN.with(|open| open.borrow_mut().take()) {
+                if let Some(editor) = suggestions::replace_editor(None) {
                     editor.dispose_editor();
                 }
                 drop(callbacks.borrow_mut().take());

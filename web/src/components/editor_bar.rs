@@ -3,7 +3,7 @@
 use i18n::{msg, say};
 use yew::prelude::*;
 
-use crate::actions::edit;
+use crate::state::page::CommandIntent;
 use crate::state::view::Doc;
 use crate::ui::Ui;
 
@@ -11,19 +11,17 @@ use crate::ui::Ui;
 pub fn editor_bar(ui: &Ui, doc: &Doc) -> Html {
     let Some((_, terminal)) = doc.effect else { return Html::default() };
     let t = ui.t;
-    let on = |action: fn(&Ui, &Doc)| {
-        let (ui, doc) = (ui.clone(), doc.clone());
-        move |_| action(&ui, &doc)
-    };
     html! {
         <div class="bar asked">
             <span class="label">{ say!(t, msg::EDITOR_WAITS, n = terminal) }</span>
             <span class="spacer" />
-            <button class="button small" onclick={on(edit::cancel)}>{ t.s(msg::EDITOR_CLOSE) }</button>
-            <button class="button small" data-do="save" onclick={on(edit::save)}>
+            <button class="button small" onclick={ui.on(CommandIntent::CancelEdit)}>
+                { t.s(msg::EDITOR_CLOSE) }
+            </button>
+            <button class="button small" data-do="save" onclick={ui.on(CommandIntent::Save)}>
                 { t.s(msg::EDITOR_SAVE) }
             </button>
-            <button class="button small" data-do="save-follow" onclick={on(edit::save_and_follow)}>
+            <button class="button small" data-do="save-follow" onclick={ui.on(CommandIntent::SaveAndFollow)}>
                 { t.s(msg::EDITOR_FOLLOW) }
             </button>
         </div>

@@ -11,7 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::popover::beside;
-use crate::actions::files;
+use crate::state::page::FileIntent;
 use crate::state::session::SessionAction;
 use crate::ui::{Icon, Ui, icon};
 
@@ -26,7 +26,7 @@ pub struct Props {
 #[component(FailureMessage)]
 pub fn failure_message(Props { ui, failure }: &Props) -> Html {
     let pressed = use_mut_ref(|| None);
-    use_effect_with((failure.is_some(), ui.session.clone()), {
+    use_effect_with((failure.is_some(), ui.dispatcher.clone()), {
         let pressed = pressed.clone();
         move |(is_shown, session)| {
             let (is_shown, session) = (*is_shown, session.clone());
@@ -69,8 +69,8 @@ pub fn failure_message(Props { ui, failure }: &Props) -> Html {
 fn open_log(ui: &Ui, path: String) -> Html {
     let (ui, name) = (ui.clone(), path.clone());
     let onclick = move |_| {
-        ui.session.dispatch(SessionAction::DismissFailure);
-        files::open(&ui, &path);
+        ui.dispatch(SessionAction::DismissFailure);
+        ui.dispatch(FileIntent::Open(path.clone(), None));
     };
     html! { <button class="link" lang="en" {onclick}>{ name }</button> }
 }

@@ -23,7 +23,7 @@ pub fn field_footer(props: &Props) -> Html {
     let highlight = use_highlight();
     let path = highlight.chosen().cloned();
     let step = |by: i32| {
-        let (link, value, path) = (props.ui.highlight.clone(), props.value.clone(), path.clone());
+        let (link, value, path) = (props.ui.dispatcher.clone(), props.value.clone(), path.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(next) = value.as_ref().and_then(|v| neighbour(v, path.as_deref(), by)) {
                 link.dispatch(HighlightAction::Pin(Some(next.into())));

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use i18n::msg;
 use yew::prelude::*;
 
-use crate::actions::glossary;
 use crate::components::text_field::TextField;
 use crate::dom::reveal;
+use crate::host;
 use crate::state::components::glossary::{Term, next_term};
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, typed};
@@ -23,7 +23,11 @@ pub fn use_glossary(lang: &'static str) -> Glossary {
     {
         let terms = terms.clone();
         use_effect_with(lang, move |lang| {
-            glossary::load(lang, move |list| terms.set(Glossary(Rc::new(list))));
+            host::then(host::glossary(lang), move |list| {
+                terms.set(Glossary(Rc::new(
+                    serde_wasm_bindgen::from_value(list).expect("the glossary is built in"),
+                )))
+            });
         });
     }
     (*terms).clone()
@@ -44,7 +48,7 @@ pub fn prose(props: &ProseProps) -> Html {
     let mut out = Vec::new();
     while let Some((start, end, at)) = next_term(rest, &glossary.0, &linked) {
         let term = &glossary.0[at];
-        let (view, id) = (props.ui.view.clone(), term.id.clone());
+        let (view, id) = (props.ui.dispatcher.clone(), term.id.clone());
         let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Glossary(id.clone())));
         out.push(html! {
             <>
@@ -86,7 +90,7 @@ pub fn glossary_panel(props: &Props) -> Html {
     let fits = |term: &&Term| {
         search.is_empty() || [&term.term, &term.text].iter().any(|text| text.to_lowercase().contains(&search))
     };
-    let view = props.ui.view.clone();
+    let view = props.ui.dispatcher.clone();
     let keys = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Help))));
     html! {
         <>

@@ -120,7 +120,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
         })
     };
     let go = {
-        let (cursor, link, node) = (cursor.clone(), props.ui.highlight.clone(), node.clone());
+        let (cursor, link, node) = (cursor.clone(), props.ui.dispatcher.clone(), node.clone());
         let at = props.at.clone();
         move |byte: usize| {
             cursor.set(Some(byte));
@@ -141,7 +141,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     };
     let onkeydown = {
         let (go, cursor, at, link) =
-            (go.clone(), cursor.clone(), props.at.clone(), props.ui.highlight.clone());
+            (go.clone(), cursor.clone(), props.at.clone(), props.ui.dispatcher.clone());
         let page = props.rows * wide;
         Callback::from(move |e: KeyboardEvent| {
             if e.alt_key() || e.ctrl_key() || e.meta_key() {
@@ -180,11 +180,11 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
             Some((byte, field_at(layer, (at.fields)(&at.result), base + byte)))
         }
     };
-    let (link, over) = (props.ui.highlight.clone(), under.clone());
+    let (link, over) = (props.ui.dispatcher.clone(), under.clone());
     let onmousemove = Callback::from(move |e| {
         over(&e).into_iter().for_each(|(_, path)| link.dispatch(HighlightAction::Hover(path)))
     });
-    let link = props.ui.highlight.clone();
+    let link = props.ui.dispatcher.clone();
     let onclick = Callback::from(move |e| {
         let Some((byte, path)) = under(&e) else { return };
         go(byte);

@@ -61,7 +61,7 @@ pub fn inspector(props: &Props) -> Html {
         return html! { <div class="inspector">{ error }{ without_text(props) }</div> };
     };
     let onkeydown = {
-        let (highlight, value) = (ui.highlight.clone(), value.clone());
+        let (highlight, value) = (ui.dispatcher.clone(), value.clone());
         move |e: KeyboardEvent| {
             let paths = paths_in(&value.layers[index], &value.fields);
             let at = paths.iter().position(|path| Some(*path) == pinned.as_deref());
@@ -109,7 +109,7 @@ pub fn inspector(props: &Props) -> Html {
 fn without_text(Props { ui, value, in_bytes }: &Props) -> Html {
     let reason = if value.error.is_some() { msg::INSPECTOR_UNREADABLE } else { msg::INSPECTOR_NO_OBJECT };
     let open = |subject| {
-        let view = ui.view.clone();
+        let view = ui.dispatcher.clone();
         move |_| {
             view.dispatch(ViewAction::Bytes(BytesAction::Subject(subject)));
             view.dispatch(ViewAction::Show(ViewKind::Bytes));

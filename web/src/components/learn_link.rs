@@ -10,7 +10,7 @@ use crate::store::Dispatcher;
 use crate::ui::Ui;
 
 /// Dispatches an action in place of following a link, unless a modifier key asks for another tab or window.
-pub fn follow(view: &Dispatcher<ViewAction>, click: &MouseEvent, action: ViewAction) {
+pub fn follow(view: &Dispatcher, click: &MouseEvent, action: ViewAction) {
     if !(click.ctrl_key() || click.meta_key() || click.shift_key()) {
         click.prevent_default();
         view.dispatch(action);
@@ -24,7 +24,7 @@ pub fn to_page(ui: &Ui, page: LearnPage, content: Html) -> Html {
         let href = format!("{}{href}&lang={}", crate::host::place(), ui.t.0.tag());
         return html! { <a class="link" {href} target="_blank">{ content }</a> };
     }
-    let onclick = move |click| follow(&ui.view, &click, ViewAction::Learn(Some(page.clone())));
+    let onclick = move |click| follow(&ui.dispatcher, &click, ViewAction::Learn(Some(page.clone())));
     html! { <a class="link" {href} {onclick}>{ content }</a> }
 }
 
@@ -36,7 +36,7 @@ pub fn to_answer(ui: &Ui, id: &str, content: Html) -> Html {
 /// Renders a link that starts a built-in lesson or challenge.
 pub fn to_lesson(ui: &Ui, id: &str, content: Html) -> Html {
     let (ui, launch) = (ui.clone(), Launch::Lesson(id.to_owned()));
-    let onclick = move |click| follow(&ui.view, &click, ViewAction::Launch(Some(launch.clone())));
+    let onclick = move |click| follow(&ui.dispatcher, &click, ViewAction::Launch(Some(launch.clone())));
     html! { <a href={format!("#lesson={id}")} data-lesson={id.to_owned()} {onclick}>{ content }</a> }
 }
 

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::popover::use_floating_menu;
 use crate::state::Ptr;
 use crate::state::components::member::{MemberLook, MemberState};
-use crate::state::session::SessionAction;
+use crate::state::page::ClusterIntent;
 use crate::state::views::raft::consequences;
 use crate::state::views::raft::faults::Action;
 use crate::ui::{Icon, Ui, icon};
@@ -106,10 +106,10 @@ impl Faults<'_> {
         let button = |&action: &Action| {
             let (hover, focus) = (self.pointed.setter(), self.pointed.setter());
             let (session, name, pressed) =
-                (self.ui.session.clone(), self.member.name.clone(), pressed.clone());
+                (self.ui.dispatcher.clone(), self.member.name.clone(), pressed.clone());
             let onclick = move |_| {
                 pressed.emit(());
-                session.dispatch(SessionAction::Member(name.clone(), action));
+                session.dispatch(ClusterIntent::Member(name.clone(), action));
             };
             html! {
                 <button

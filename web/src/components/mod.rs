@@ -38,5 +38,6 @@ pub mod terminal_pane;
 pub mod text;
 pub mod text_field;
 pub mod turn_on_encryption;
+pub mod upload;
 pub mod view_layout;
 pub mod writer;

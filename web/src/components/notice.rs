@@ -1,15 +1,17 @@
 //! The notices above the view.
 
+use protocol::Input;
 use protocol::query::{Outage, OutageCause};
 use protocol::worker::ClusterKind;
+use protocol::worker::Request;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::actions::{cluster, files, lesson, page};
 use crate::components::fault_failure::FailureMessage;
 use crate::components::text_field::TextField;
 use crate::state::components::notice::{Remedy, Topic, unresponsive_text};
 use crate::state::frame::rewind::action_name;
+use crate::state::page::{ClusterIntent, FileIntent};
 use crate::state::session::{Fork, Session, SessionAction, Share};
 use crate::state::view::{View, ViewAction};
 use crate::ui::{Icon, Ui, icon};
@@ -25,7 +27,7 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
             { safeguards(ui, session) }
             { outages(ui, session) }
             { not_modelled(ui, session) }
-            { for session.visible_notices().map(|(topic, detail)| notice(ui, session, *topic, detail)) }
+            { for session.visible_notices().map(|(topic, detail)| notice(ui, *topic, detail)) }
             if guest { { self::guest(ui) } }
             if session.kind == ClusterKind::Connected { { super::connection::bar(ui, session) } }
             { super::snapshot::guest_notice(ui, session) }
@@ -40,7 +42,7 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
 /// Says that what the user has chosen waits for the engine, unless the start screen says so.
 pub fn launch(ui: &Ui, session: &Session, view: &View) -> Option<Html> {
     view.launch.as_ref().filter(|launch| !launch.is_on_start_screen() && !session.has_cluster())?;
-    let (t, view) = (ui.t, ui.view.clone());
+    let (t, view) = (ui.t, ui.dispatcher.clone());
     Some(html! {
         <div class="notice left" data-cell="launch">
             <span role="status">{ t.s(msg::LEARN_QUEUED) }</span>
@@ -61,7 +63,7 @@ pub fn launch(ui: &Ui, session: &Session, view: &View) -> Option<Html> {
 fn unresponsive(ui: &Ui, session: &Session) -> Html {
     let Some(cluster) = session.notices.unresponsive else { return Html::default() };
     let waiter = ui.clone();
-    let wait = move |_| dismiss(&waiter, SessionAction::Unresponsive(None));
+    let wait = move |_| dismiss(&waiter, SessionAction::DismissUnresponsive);
     html! {
         <div class="notice warning" role="alert" data-cell="unresponsive">
             <span>{ unresponsive_text(ui.t, cluster) }</span>
@@ -69,7 +71,7 @@ fn unresponsive(ui: &Ui, session: &Session) -> Html {
             <button class="button small" data-do="wait" onclick={wait}>
                 { ui.t.s(msg::NOTICE_UNRESPONSIVE_WAIT) }
             </button>
-            <button class="button small" data-do="stop-cluster" onclick={|_| cluster::stop()}>
+            <button class="button small" data-do="stop-cluster" onclick={ui.on(ClusterIntent::Stop)}>
                 { ui.t.s(msg::NOTICE_UNRESPONSIVE_STOP) }
             </button>
         </div>
@@ -82,7 +84,7 @@ fn download_error(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice err" role="alert">
             <span>{ ui.t.s(msg::NOTICE_DOWNLOAD) }{ " " }<code lang="en">{ error }</code></span>
-            <button class="button" data-do="retry" onclick={|_| page::retry_download()}>
+            <button class="button" data-do="retry" onclick={ui.on(Request::RetryDownload)}>
                 { ui.t.s(msg::DO_RETRY) }
             </button>
         </div>
@@ -96,7 +98,10 @@ fn safeguards(ui: &Ui, session: &Session) -> Html {
         return Html::default();
     }
     let names: Vec<_> = disabled.iter().map(|s| t.s(terms::safeguard(*s))).collect();
-    let restore = move |_| disabled.iter().for_each(|safeguard| cluster::set_safeguard(*safeguard, true));
+    let ui = ui.clone();
+    let restore = move |_| {
+        disabled.iter().for_each(|&safeguard| ui.dispatch(Input::Safeguard { safeguard, enabled: true }))
+    };
     html! {
         <div class="notice warning safeguards" role="status" data-cell="safeguards">
             <p>
@@ -157,14 +162,14 @@ fn outages(ui: &Ui, session: &Session) -> Html {
             </>
         },
         OutageCause::Failed { error, log } => {
-            let (ui, path) = (ui.clone(), log.clone());
+            let onclick = ui.on(FileIntent::Open(log.clone(), None));
             html! {
                 <p>
                     { say!(t, msg::NOTICE_PROCESS_FAILED, process) }
                     { " " }
                     <code lang="en">{ error }</code>
                     { " " }
-                    <button class="link" lang="en" onclick={move |_| files::open(&ui, &path)}>{ log }</button>
+                    <button class="link" lang="en" {onclick}>{ log }</button>
                 </p>
             }
         }
@@ -201,11 +206,7 @@ fn guest(ui: &Ui) -> Html {
         <div class="notice left" data-cell="guest">
             <span>{ ui.t.s(msg::CLUSTER_GUEST) }</span>
             <span class="spacer" />
-            <button
-                class="button small"
-                data-do="own"
-                onclick={Callback::from(|_: MouseEvent| cluster::leave_guest())}
-            >
+            <button class="button small" data-do="own" onclick={ui.on(Request::LeaveGuest)}>
                 { ui.t.s(msg::CLUSTER_OWN) }
             </button>
         </div>
@@ -214,7 +215,7 @@ fn guest(ui: &Ui) -> Html {
 
 /// Closes a notice, and moves the focus from its button to the view.
 fn dismiss(ui: &Ui, action: SessionAction) {
-    ui.session.dispatch(action);
+    ui.dispatch(action);
     crate::dom::focus("#region-main");
 }
 
@@ -230,26 +231,13 @@ fn close(ui: &Ui, action: impl Fn() -> SessionAction + 'static) -> Html {
 }
 
 /// Renders a notice with its untranslated detail and its remedies.
-fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
-    let button = |&(remedy, label): &(Remedy, Msg)| {
-        let (label, ui, learner) = (ui.t.s(label), ui.clone(), session.course.learner.clone());
-        let onclick = move |click: MouseEvent| match remedy {
-            // A notice can appear under the pointer between the two clicks of a double click.
-            _ if click.detail() > 1 => {}
-            Remedy::Dismiss => dismiss(&ui, SessionAction::Dismiss(topic)),
-            Remedy::TakeOver => cluster::take_over(),
-            Remedy::UndoAction => cluster::undo_action(),
-            Remedy::Reload => page::reload(),
-            Remedy::OpenBackup => cluster::open_backup(),
-            Remedy::ReturnToGuest => cluster::return_to_guest(&ui),
-            Remedy::DiscardGuests => cluster::discard_guests(),
-            Remedy::RetryOwn => cluster::retry_own(),
-            Remedy::ExportOwn => cluster::export_own(),
-            Remedy::RetryGuest => cluster::retry_guest(),
-            Remedy::ExportCluster => cluster::export(),
-            Remedy::ExportProgress => lesson::export_progress(&learner),
-            Remedy::ExportUnreadable => cluster::export_unreadable(),
-        };
+fn notice(ui: &Ui, topic: Topic, detail: &str) -> Html {
+    let button = |(remedy, label): (Remedy, Msg)| {
+        // A notice can appear under the pointer between the two clicks of a double click.
+        let first = |click: MouseEvent| (click.detail() <= 1).then_some(());
+        let (label, onclick) =
+            (ui.t.s(label), ui.on(ClusterIntent::Remedy(topic, remedy)).filter_reform(first));
+        let onclick = move |click| _ = onclick.emit(click);
         html! { <button class="button small" {onclick}>{ label }</button> }
     };
     html! {
@@ -262,7 +250,7 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
                 { detail }
             </code>
             <span class="spacer" />
-            { for topic.remedies().iter().map(button) }
+            { for topic.remedies().into_iter().map(button) }
             if topic.has_close_button() { { close(ui, move || SessionAction::Dismiss(topic)) } }
         </div>
     }
@@ -272,14 +260,6 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
 fn share(ui: &Ui, session: &Session) -> Html {
     let Some(share) = &session.persistence.share else { return Html::default() };
     let (t, (key, link)) = (ui.t, share.report(session.lesson.is_some()));
-    let copy = |link: &String| {
-        let (session, link) = (ui.session.clone(), link.clone());
-        move |_| {
-            cluster::copy_link(session.clone(), link.clone());
-            // The button disappears once the link is copied.
-            crate::dom::focus("#region-main");
-        }
-    };
     html! {
         <div class="notice left" data-link={link.map(str::to_owned)}>
             <span role="alert">{ t.s(key) }</span>
@@ -293,11 +273,15 @@ fn share(ui: &Ui, session: &Session) -> Html {
                         onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
                     />
                 </TextField>
-                <button class="button small" data-do="copy-link" onclick={copy(link)}>
+                <button
+                    class="button small"
+                    data-do="copy-link"
+                    onclick={ui.on(ClusterIntent::CopyLink(link.clone()))}
+                >
                     { t.s(msg::HANDOUT_COPY) }
                 </button>
             } else if *share == Share::Unavailable {
-                <button class="button small" onclick={|_| cluster::export()}>
+                <button class="button small" onclick={ui.on(Request::ExportCluster)}>
                     { t.s(msg::CLUSTER_EXPORT) }
                 </button>
             }
@@ -322,10 +306,10 @@ fn fork(ui: &Ui, session: &Session) -> Html {
                 }
             </span>
             <span class="spacer" />
-            <button class="button small" data-do="reopen" onclick={|_| cluster::switch_timeline()}>
+            <button class="button small" data-do="reopen" onclick={ui.on(Request::SwitchTimeline)}>
                 { ui.t.s(msg::FORK_RESTORE) }
             </button>
-            { close(ui, || SessionAction::Forked(None)) }
+            { close(ui, || SessionAction::DismissFork) }
         </div>
     }
 }

@@ -81,7 +81,7 @@ pub fn open_in_storage(
     member: Option<&str>,
     row: &RowLocation,
 ) -> Callback<MouseEvent> {
-    let (view, key, revision) = (ui.view.clone(), row.etcd_key.clone(), Some(row.revision));
+    let (view, key, revision) = (ui.dispatcher.clone(), row.etcd_key.clone(), Some(row.revision));
     let index = member.and_then(|name| cluster.members.iter().position(|m| m.name == name));
     Callback::from(move |_| {
         index.into_iter().for_each(|index| view.dispatch(ViewAction::Storage(StorageAction::Member(index))));

@@ -6,10 +6,10 @@ use i18n::{Msg, T, msg, say};
 use yew::prelude::*;
 
 use super::lesson::text::plain;
-use crate::actions::present;
 use crate::host;
 use crate::state::frame::FrameAction;
-use crate::state::teach::slides::{Show, SlideAction};
+use crate::state::page::SlideIntent;
+use crate::state::teach::slides::Show;
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
@@ -71,14 +71,13 @@ pub fn presenter(props: &Props) -> Html {
             }
         }
     });
-    let turn = |name: &'static str, label: Msg, picture: Icon, action: fn() -> SlideAction| {
-        let ui = props.ui.clone();
+    let turn = |name: &'static str, label: Msg, picture: Icon, intent: SlideIntent| {
         html! {
             <button
                 class="button quiet small"
                 data-do={name}
                 aria-label={t.s(label)}
-                onclick={move |_| present::press(&ui, action())}
+                onclick={props.ui.on(intent)}
             >
                 { icon(picture) }
             </button>
@@ -90,8 +89,8 @@ pub fn presenter(props: &Props) -> Html {
                 <h1 class="cut">{ plain(&show.deck.title) }</h1>
                 <span class="dim-text nowrap" data-cell="place">{ place(t, show) }</span>
                 <span class="spacer" />
-                { turn("slide-back", msg::PRESENT_KEY_BACK, Icon::ChevronLeft, || SlideAction::Back) }
-                { turn("slide-forward", msg::PRESENT_KEY_FORWARD, Icon::ChevronRight, || SlideAction::Forward) }
+                { turn("slide-back", msg::PRESENT_KEY_BACK, Icon::ChevronLeft, SlideIntent::Back) }
+                { turn("slide-forward", msg::PRESENT_KEY_FORWARD, Icon::ChevronRight, SlideIntent::Forward) }
             } else {
                 <h1 class="visually-hidden" lang="en">{ "etcdscope" }</h1>
                 if let Some(command) = &props.command {

@@ -8,7 +8,7 @@ use crate::ui::Ui;
 use i18n::{T, msg, num, say, terms};
 
 /// Renders the state of every process, and which resources are encrypted.
-pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
+pub fn processes(ui: &Ui, cluster: &Cluster) -> Html {
     let t = ui.t;
     let is_member = |name: &str| cluster.members.iter().any(|m| m.name == name);
     html! {
@@ -32,7 +32,7 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
                     }
                 </tbody>
             </table>
-            { encryption(ui, cluster, paused) }
+            { encryption(ui, cluster) }
         </>
     }
 }
@@ -60,7 +60,7 @@ fn member(t: T, cluster: &Cluster, m: &Member) -> Html {
     }
 }
 
-fn encryption(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
+fn encryption(ui: &Ui, cluster: &Cluster) -> Html {
     let t = ui.t;
     let rest = if cluster.encryption.is_empty() {
         t.s(msg::ENCRYPTION_EVERYTHING)
@@ -88,7 +88,7 @@ fn encryption(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
                 }
                 if !has_wildcard { <div><dt>{ rest }</dt><dd>{ t.s(msg::ENCRYPTION_PLAIN) }</dd></div> }
             </dl>
-            <TurnOnEncryption ui={ui.clone()} resource="secrets" {paused} />
+            <TurnOnEncryption ui={ui.clone()} resource="secrets" />
         </>
     }
 }

@@ -9,7 +9,7 @@ use crate::ui::{Ui, typed};
 
 /// Renders the field. Enter moves to the first result.
 pub fn search_field(ui: &Ui, query: &AttrValue) -> Html {
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     let onkeydown = |e: KeyboardEvent| {
         if e.key() == "Enter" && !e.is_composing() && crate::dom::focus(".search-results a") {
             e.prevent_default();

@@ -1,6 +1,5 @@
 //! Hooks that measure the window and elements.
 
-use gloo::events::EventListener;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
@@ -46,26 +45,6 @@ pub fn use_size(node: &NodeRef) -> Option<Size> {
             Some((observer, resized))
         });
         move || observed.into_iter().for_each(|(observer, _)| observer.disconnect())
-    });
-    *size
-}
-
-/// Returns the window's width and height in px.
-fn window_size() -> (i32, i32) {
-    let px = |value: Result<JsValue, JsValue>| value.ok().and_then(|v| v.as_f64()).unwrap_or(0.0) as i32;
-    let window = gloo::utils::window();
-    (px(window.inner_width()), px(window.inner_height()))
-}
-
-/// Tracks [`window_size`].
-#[hook]
-pub fn use_window_size() -> (i32, i32) {
-    let size = use_state_eq(window_size);
-    let setter = size.setter();
-    use_effect_with((), move |()| {
-        let listener =
-            EventListener::new(&gloo::utils::window(), "resize", move |_| setter.set(window_size()));
-        move || drop(listener)
     });
     *size
 }

@@ -1,18 +1,19 @@
 //! One terminal tab: the xterm.js screen, and a note when its command cannot proceed.
 
 use i18n::{msg, say};
+use protocol::Input;
 use protocol::TermId;
 use protocol::query::CommandWritesQuery;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-use crate::actions::{changes, cluster, terminal};
+use crate::effects::query::use_query;
+use crate::effects::terminals;
 use crate::host::{self, Hooks};
-use crate::query::use_query;
 use crate::state::frame::FrameAction;
+use crate::state::page::SteppingIntent;
 use crate::state::view::{DocumentAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
-use crate::terminals;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -28,8 +29,6 @@ pub struct Props {
     pub waits_for_editor: bool,
     /// The name and endpoint of a member that can serve, while etcdctl's default endpoint is stopped.
     pub other_endpoint: Option<(String, String)>,
-    /// The speed to resume at, in thousandths of real time.
-    pub speed: u32,
 }
 
 #[component(TerminalPane)]
@@ -60,7 +59,7 @@ pub fn terminal_pane(props: &Props) -> Html {
                     <button
                         class="link"
                         data-do="show-changes"
-                        onclick={changes::open(&props.ui, ChangesAction::Scope(Some(totals.scope)))}
+                        onclick={props.ui.on(SteppingIntent::OpenChanges(ChangesAction::Scope(Some(totals.scope))))}
                     >
                         { t.s(msg::CHANGES_SHOW) }
                     </button>
@@ -74,8 +73,8 @@ pub fn terminal_pane(props: &Props) -> Html {
 }
 
 fn note(props: &Props) -> Option<Html> {
-    let Props { id, speed, .. } = *props;
-    let (t, view) = (props.ui.t, props.ui.view.clone());
+    let id = props.id;
+    let (t, view) = (props.ui.t, props.ui.dispatcher.clone());
     let content = match props.busy {
         true if props.waits_for_editor => html! {
             <button
@@ -90,7 +89,7 @@ fn note(props: &Props) -> Option<Html> {
             <>
                 { t.s(msg::TERMINAL_PAUSED) }
                 { " " }
-                <button class="link" data-do="run-terminal" onclick={move |_| cluster::run(speed)}>
+                <button class="link" data-do="run-terminal" onclick={props.ui.on(SteppingIntent::Run)}>
                     { t.s(msg::DO_RESUME) }
                 </button>
             </>
@@ -127,9 +126,11 @@ fn screen(props: &ScreenProps) -> Html {
     {
         let (node, id, label, ui) = (node.clone(), props.id, props.label.clone(), props.ui.clone());
         use_effect_with((), move |_| {
-            let line = Closure::<dyn FnMut(String)>::new(move |line| terminals::enter(id, line));
-            let interrupt = Closure::<dyn FnMut()>::new(move || terminal::interrupt(id));
-            let eof = Closure::<dyn FnMut()>::new(move || terminal::end_input(id));
+            let [page, interrupter, ender] = [(); 3].map(|()| ui.dispatcher.clone());
+            let line = Closure::<dyn FnMut(String)>::new(move |line| terminals::enter(&page, id, line));
+            let interrupt =
+                Closure::<dyn FnMut()>::new(move || interrupter.dispatch(Input::TermInterrupt { term: id }));
+            let eof = Closure::<dyn FnMut()>::new(move || ender.dispatch(Input::TermEof { term: id }));
             let complete =
                 Closure::<dyn FnMut(String, u32)>::new(move |line, at| terminals::complete(id, line, at));
             let leave = Closure::<dyn FnMut(bool)>::new(crate::dom::next_region);

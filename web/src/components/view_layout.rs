@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 use super::popover::{MenuHandle, use_menu};
 use super::size::{Size, use_size};
-use crate::actions::{cluster, scenario};
 use crate::state::Ptr;
+use crate::state::page::ClusterIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::parts::Tool;
 use crate::state::views::raft::faults::restart_members;
@@ -35,7 +35,7 @@ pub struct MenuItem {
 impl MenuItem {
     /// Returns the item that shows the figure as a table.
     pub fn table(ui: &Ui, is_on: bool) -> MenuItem {
-        let view = ui.view.clone();
+        let view = ui.dispatcher.clone();
         let choose = Callback::from(move |()| view.dispatch(ViewAction::Table(!is_on)));
         MenuItem { tool: Tool::Table, name: "table", label: msg::TWIN_TABLE, is_on: Some(is_on), choose }
     }
@@ -120,15 +120,12 @@ pub fn view_layout(props: &Props) -> Html {
 fn way_back(ui: &Ui, cluster: &Cluster, tone: Tone) -> Html {
     let (t, ui, restarts) = (ui.t, ui.clone(), restart_members(cluster));
     if tone == Tone::Stale || restarts.is_empty() {
-        let onclick = move |_| ui.view.dispatch(ViewAction::Open(ViewKind::Raft));
+        let onclick = move |_| ui.dispatch(ViewAction::Open(ViewKind::Raft));
         return html! {
             <button class="button small" data-do="open-raft" {onclick}>{ t.s(msg::LINE_OPEN_RAFT) }</button>
         };
     }
-    let onclick = move |_| {
-        restarts.iter().cloned().for_each(cluster::inject);
-        scenario::exit(&ui);
-    };
+    let onclick = ui.on(ClusterIntent::ExitScenario(restarts));
     html! {
         <button class="button small" data-do="restart-members" {onclick}>{ t.s(msg::LINE_RESTART) }</button>
     }

@@ -1,46 +1,35 @@
-//! Connects the page to the browser: the worker's messages, the URL, the colour scheme and the keyboard.
+//! Connects the page to the browser: the window, the URL and the colour scheme.
 
-use gloo::events::{EventListener, EventListenerOptions};
+use gloo::events::EventListener;
 use gloo::utils::window;
 use js_sys::Array;
 use protocol::ViewKind;
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::keys::Keys;
-use crate::prefs::Prefs;
+use super::prefs::Prefs;
+use super::terminals;
 use crate::state::learn::Launch;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::sizing::{Form, SizingAction};
-use crate::terminals;
 use crate::ui::Ui;
-use crate::{address, state};
-use crate::{host, receive};
+use crate::{address, dom, host, state};
 
-/// Receives the worker's messages. While `save_terminals` is set, the terminals' text is saved when the page or cluster
-/// is left.
+/// Reports the window's size. While `save_terminals` is set, the terminals' text is saved when the page is left.
 #[hook]
-pub fn use_worker(ui: &Ui, save_terminals: bool) {
-    let save = use_mut_ref(|| false);
-    save.replace(save_terminals);
-    let session = ui.session.clone();
-    use_effect_with((), move |()| {
-        let save = move || *save.borrow();
-        receive::listen(session, save.clone());
-        let listener = EventListener::new(&window(), "pagehide", move |_| {
-            if save() {
-                terminals::save_screens();
-            }
-        });
-        move || drop(listener)
+pub fn use_window(ui: &Ui, save_terminals: bool) {
+    let ui = ui.clone();
+    let resize = move |_: &Event| ui.dispatch(ViewAction::Resize(dom::window_size()));
+    use_memo((), |()| EventListener::new(&window(), "resize", resize));
+    use_memo(save_terminals, |save| {
+        save.then(|| EventListener::new(&window(), "pagehide", |_| terminals::save_screens()))
     });
 }
 
 /// Writes the current state to the URL, and follows the browser's Back and Forward buttons.
 #[hook]
 pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
-    let dispatcher = ui.view.clone();
+    let dispatcher = ui.dispatcher.clone();
     use_effect_with(session.scenario.is_some(), move |&shows_answer| {
         let listener = EventListener::new(&window(), "popstate", move |_| {
             let learn = address::learn_page();
@@ -74,10 +63,12 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
     });
 }
 
-/// Applies the theme to the terminals, and follows changes of the system's colour scheme.
+/// Reports the language, applies the theme to the terminals, and follows changes of the system's colour scheme.
 #[hook]
-pub fn use_theme(prefs: &Prefs) {
-    use_effect_with(prefs.clone(), |prefs| {
+pub fn use_prefs(ui: &Ui, prefs: &Prefs) {
+    let ui = ui.clone();
+    use_effect_with(prefs.clone(), move |prefs| {
+        ui.dispatch(ViewAction::Lang(prefs.lang));
         terminals::retheme();
         let prefs = prefs.clone();
         let listener = window().match_media("(prefers-color-scheme: dark)").ok().flatten().map(|scheme| {
@@ -85,24 +76,6 @@ pub fn use_theme(prefs: &Prefs) {
                 prefs.show();
                 terminals::retheme();
             })
-        });
-        move || drop(listener)
-    });
-}
-
-/// Handles the keyboard shortcuts, always with the latest state.
-#[hook]
-pub fn use_shortcuts(keys: &Keys) {
-    let latest = use_mut_ref(|| keys.clone());
-    latest.replace(keys.clone());
-    use_effect_with((), move |()| {
-        let options = EventListenerOptions::enable_prevent_default();
-        let listener = EventListener::new_with_options(&window(), "keydown", options, move |e| {
-            // Handling a key can render the page, which replaces `latest`.
-            let keys = latest.borrow().clone();
-            if let Some(e) = e.dyn_ref() {
-                keys.handle(e);
-            }
         });
         move || drop(listener)
     });

@@ -1,15 +1,24 @@
 //! Synchronizes the editor with the cluster's files and the browser's storage.
 
-use protocol::query::FileQuery;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use js_sys::{Array, JSON};
+use protocol::ViewKind;
+use protocol::query::{FileQuery, Source, ValueQuery};
+use protocol::samples::SAMPLES;
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::actions::{edit, files, open};
-use crate::query::{QueryState, use_query};
+use super::query::{self, EXCERPT, QueryState, WHOLE, use_query};
+use super::storage::{pref, set_pref};
+use crate::host;
 use crate::state::components::documents::Documents;
-use crate::state::components::files::{Prompt, rules};
-use crate::state::components::notice::Topic;
-use crate::state::session::SessionAction;
-use crate::state::view::{DocumentAction, View, ViewAction};
+use crate::state::components::files::rules;
+use crate::state::inspected::{self, Inspected};
+use crate::state::page::FileIntent;
+use crate::state::session::Session;
+use crate::state::view::{Doc, DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
 /// With `own`, the user's own cluster is running and unsaved text is stored for the next visit.
@@ -23,25 +32,11 @@ pub fn use_documents(ui: &Ui, view: &View, own: bool) {
             .or(doc.effect.is_none().then_some(&doc.path))
             .map(|path| FileQuery { path: path.clone() }),
     );
-    use_effect_with((opening.clone(), file), {
-        let ui = ui.clone();
-        move |state| match state {
-            (Some(path), QueryState::Found(file)) => finish_opening(&ui, path, Some(&file.data)),
-            (Some(path), QueryState::NotFound(_)) => {
-                finish_opening(&ui, path, open::sample(path).map(str::as_bytes))
-            }
-            (None, QueryState::Found(file)) => {
-                if let Ok(text) = rules::text(&file.data) {
-                    ui.view.dispatch(ViewAction::Editor(DocumentAction::Changed(
-                        file.path.clone(),
-                        text.into(),
-                    )));
-                }
-            }
-            _ => {}
-        }
+    let reader = ui.clone();
+    use_effect_with((opening.clone(), file), move |(_, file)| {
+        reader.dispatch(FileIntent::Read(file.clone()))
     });
-    let (file, dispatch) = (use_query(wanted.clone().map(|path| FileQuery { path })), ui.view.clone());
+    let (file, dispatch) = (use_query(wanted.clone().map(|path| FileQuery { path })), ui.dispatcher.clone());
     use_effect_with(file, move |file| {
         if *file != QueryState::Loading {
             let text = file.found().and_then(|file| Some(rules::text(&file.data).ok()?.into()));
@@ -49,9 +44,9 @@ pub fn use_documents(ui: &Ui, view: &View, own: bool) {
         }
     });
     // While this tab stores no text, another may.
-    let dispatch = ui.view.clone();
+    let dispatch = ui.dispatcher.clone();
     use_effect_with(own, move |own| {
-        let stored = || edit::stored().map(|view| view.editor.unsaved()).unwrap_or_default();
+        let stored = || stored().map(|view| view.editor.unsaved()).unwrap_or_default();
         let merge = move |base| dispatch.dispatch(ViewAction::Editor(DocumentAction::Merge(base, stored())));
         let base = (!own).then(stored);
         move || base.into_iter().for_each(merge)
@@ -60,21 +55,74 @@ pub fn use_documents(ui: &Ui, view: &View, own: bool) {
     use_effect_with((own, view.editor.clone()), |(own, documents)| {
         if *own {
             let Documents { doc, drafts, .. } = documents.own();
-            edit::store(&doc, &drafts);
+            store(&doc, &drafts);
         }
     });
 }
 
-/// Shows a requested file in the editor, or reports why it cannot be opened.
-fn finish_opening(ui: &Ui, path: &str, contents: Option<&[u8]>) {
-    match contents.map(rules::text) {
-        Some(Ok(text)) => {
-            ui.view.dispatch(ViewAction::Editor(DocumentAction::Open(path.into(), text.into(), None)))
-        }
-        Some(Err(error)) => {
-            files::prompt(ui, Prompt::CannotOpen { name: rules::file_name(path).into(), error })
-        }
-        None => ui.session.dispatch(SessionAction::Notify(Topic::FileNotFound, path.into())),
+/// Returns the current view's value and the editor's parsed text.
+#[hook]
+pub fn use_inspected(session: &Session, view: &View) -> Inspected {
+    let outline = view.view_kind == ViewKind::Bytes;
+    let len = if outline && view.bytes.is_hex() { WHOLE } else { EXCERPT };
+    let value = use_query(inspected::source(session, view).map(|source| ValueQuery { source, len, outline }));
+    let text = &view.editor.doc.text;
+    // With one document there is nothing to choose, and the text is not parsed again for each request.
+    let object =
+        value.found().filter(|_| text.contains("\n---")).and_then(|value| inspected::identity(&value));
+    let text = use_query(Some(query::value(Source::Text { text: text.to_string(), object }, EXCERPT)));
+    Inspected { value, text: text.found() }
+}
+
+/// The size limit of a stored text that the user has not edited, in bytes. It can be a stranger's, and is drawn before
+/// a freeze can be noticed, so drawing it must be fast. A larger one is read from its file again.
+const MAX_UNEDITED: usize = 1 << 14;
+
+/// Stores the open document and the drafts for the next visit. A document that a command is waiting for is not
+/// stored, because a reload ends the command.
+fn store(doc: &Doc, drafts: &BTreeMap<String, Rc<str>>) {
+    if doc.effect.is_some() {
+        return;
     }
-    ui.view.dispatch(ViewAction::Opening(None));
+    let rows: Array = [(&doc.path, &doc.text, doc.edited)]
+        .into_iter()
+        .chain(drafts.iter().map(|(path, text)| (path, text, true)))
+        .map(|(path, text, edited)| {
+            let text = (edited || text.len() <= MAX_UNEDITED).then_some(&**text);
+            Array::of3(&path.as_str().into(), &text.into(), &edited.into())
+        })
+        .collect();
+    if let Ok(rows) = JSON::stringify(&rows) {
+        set_pref("texts", &String::from(rows));
+    }
+}
+
+/// Returns the initial view with the texts that [`store`] saved.
+fn stored() -> Option<View> {
+    let rows: Array = JSON::parse(&pref("texts")?).ok()?.dyn_into().ok()?;
+    let mut texts = rows.iter().filter_map(|row| {
+        let row: Array = row.dyn_into().ok()?;
+        Some((row.get(0).as_string()?, row.get(1).as_string(), row.get(2).is_truthy()))
+    });
+    let (path, text, edited) = texts.next()?;
+    let mut view = first_sample();
+    match text {
+        // The file may have caused that freeze.
+        _ if !edited && host::follows_freeze() => {}
+        Some(text) => view = View::new(&path, &text),
+        None => view.editor.opening = Some(path),
+    }
+    view.editor.doc.edited = edited;
+    view.editor.drafts = texts.filter_map(|(path, text, _)| Some((path, text?.into()))).collect();
+    Some(view)
+}
+
+fn first_sample() -> View {
+    let (name, text) = SAMPLES[0];
+    View::new(&format!("~/{name}"), text)
+}
+
+/// Returns the view of a page that has just loaded: with the stored texts, or else with the first sample.
+pub(super) fn initial_view() -> View {
+    stored().filter(|_| !host::embedded()).unwrap_or_else(first_sample)
 }

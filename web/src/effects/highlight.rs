@@ -12,12 +12,12 @@ use crate::ui::Ui;
 #[hook]
 pub fn use_pin(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) {
     let text = inspected.text.clone().filter(|_| inspected::source(session, view).is_none());
-    let highlight = ui.highlight.clone();
+    let highlight = ui.dispatcher.clone();
     use_effect_with(inspected.value.found().or(text), move |value| {
         value.iter().for_each(|value| highlight.dispatch(HighlightAction::Inspect(value.clone())));
     });
     // An element that is removed under the pointer does not report that the pointer has left.
-    let highlight = ui.highlight.clone();
+    let highlight = ui.dispatcher.clone();
     use_effect_with((view.view_kind, inspected::source(session, view)), move |_| {
         highlight.dispatch(HighlightAction::Hover(None));
     });

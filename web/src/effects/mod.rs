@@ -1,12 +1,26 @@
-//! The hooks that connect the page's state to the browser and the workers: events, subscriptions, timers and effects.
-//! The root component calls each once.
+//! Everything that reaches the engine, the workers or the browser's storage.
+//!
+//! [`perform`] does what the page's [`update`](crate::state::page::update) has decided, and passes the results back as
+//! messages. The functions that it uses are private, so a component can only send a message. The exceptions are a
+//! [subscription](query), the keys and output of the [`terminals`], and the editor's [`suggestions`].
+//!
+//! The other public modules have hooks, which the root component calls once.
 
 pub mod browser;
-pub mod course;
+pub mod drafts;
 pub mod editor;
-pub mod engine;
 pub mod highlight;
-pub mod page;
+mod jobs;
+mod perform;
+pub mod prefs;
+pub mod query;
 pub mod sizing;
-pub mod snapshot;
+mod snapshot;
 pub mod stepping;
+mod storage;
+pub mod suggestions;
+pub mod terminals;
+mod worker;
+
+pub use perform::{listen, load_page, perform};
+pub use worker::start;

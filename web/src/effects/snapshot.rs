@@ -1,62 +1,42 @@
-//! Connects the page to the worker of the open database file.
+//! The database file that the user opened. `web/js/snapshot-file.ts` owns its worker.
 
-use protocol::snapshot::Reply;
-use yew::prelude::*;
+use protocol::snapshot::Request;
+use protocol::worker::SnapshotMessage as Message;
+use wasm_bindgen::prelude::*;
 
-use crate::actions::snapshot::dispatch;
-use crate::host::snapshot::Message;
-use crate::host::{self, snapshot};
-use crate::query::{self, Origin};
-use crate::state::components::notice::Topic;
-use crate::state::components::snapshot::{SnapshotAction, Status, Work};
-use crate::state::session::SessionAction;
-use crate::state::view::View;
-use crate::ui::Ui;
-
-fn receive(ui: &Ui, message: Message) {
-    let work = |work| SnapshotAction::Work(Some(work));
-    let action = match message {
-        Message::Opening { name } => SnapshotAction::Opening(name),
-        Message::OpeningOther { name } => work(Work::ReadingOther(name, 0)),
-        Message::OtherFailed { error } => SnapshotAction::OtherFailed(error),
-        Message::Copied => SnapshotAction::Work(None),
-        Message::Progress { percent } => SnapshotAction::Progress(percent),
-        Message::Failed { error } => SnapshotAction::Failed(error),
-        Message::Reply { bytes } => match protocol::decode(&bytes) {
-            Ok(Reply::Opened(info)) => SnapshotAction::Opened(info),
-            Ok(Reply::OpenedOther(info)) => SnapshotAction::OpenedOther(info),
-            Ok(Reply::NotCopied(refusal)) => work(Work::NotCopied(refusal)),
-            Ok(Reply::ExportObjects(Err(refusal))) => work(Work::NotExported(refusal)),
-            Ok(Reply::ExportObjects(Ok((name, yaml, report)))) => {
-                if report.written > 0 {
-                    host::download(&name, yaml.as_bytes());
-                }
-                work(Work::Exported(name, report.into()))
-            }
-            Ok(Reply::Configure(result)) => SnapshotAction::ConfigError(result.err()),
-            Ok(Reply::Query { id, result }) => {
-                query::deliver(Origin::File, id, result);
-                // The next query may be waiting for this one.
-                return query::flush();
-            }
-            Ok(Reply::Export(Ok((name, yaml)))) => return host::download(&name, yaml.as_bytes()),
-            Ok(Reply::Export(Err(text))) => {
-                return ui.session.dispatch(SessionAction::Notify(Topic::ExportFailed, text));
-            }
-            Err(error) => SnapshotAction::Failed(error),
-        },
-    };
-    dispatch(ui, action);
+#[wasm_bindgen]
+extern "C" {
+    /// Starts to read a `File`, in place of the open one.
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"])]
+    pub(super) fn open(file: &JsValue);
+    /// Starts to read a `File` to compare the open one with.
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"], js_name = openOther)]
+    pub(super) fn open_other(file: &JsValue);
+    /// Closes the file, or stops reading it.
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"])]
+    pub(super) fn close();
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"], js_name = listen)]
+    fn set_listener(listener: &Closure<dyn FnMut(JsValue)>);
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"], js_name = request)]
+    fn post(slot: i32, bytes: &[u8]);
 }
 
-/// Receives the worker's messages, and terminates it when the file is closed.
-#[hook]
-pub fn use_file(ui: &Ui, view: &View) {
-    let receiver = ui.clone();
-    use_effect_with((), move |()| snapshot::listen(move |message| receive(&receiver, message)));
-    use_effect_with(view.cluster.snapshot.status == Status::Closed, |closed| {
-        if *closed {
-            snapshot::close();
-        }
+/// Calls `handler` with every message, for the lifetime of the page.
+pub(super) fn listen(handler: impl Fn(Message) + 'static) {
+    let listener = Closure::new(move |value| {
+        handler(serde_wasm_bindgen::from_value(value).expect("the TypeScript type is generated"));
     });
+    set_listener(&listener);
+    listener.forget();
+}
+
+/// Queues a request. It replaces one for the same purpose that has not started.
+pub(super) fn request(request: &Request) {
+    let slot = match request {
+        Request::Query { id, .. } => id.0 as i32,
+        Request::Configure(_) => -1,
+        Request::Export { .. } => -2,
+        Request::ExportObjects { .. } | Request::Copy { .. } => -3,
+    };
+    post(slot, &protocol::encode(request));
 }

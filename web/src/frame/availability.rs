@@ -5,7 +5,7 @@ use protocol::query::availability::{Availability, Capability, NodeState, Verdict
 use protocol::query::network::Network;
 use yew::prelude::*;
 
-use crate::actions::cluster;
+use crate::state::page::ClusterIntent;
 use crate::state::views::raft::faults;
 use crate::ui::{Icon, Ui, icon};
 
@@ -22,7 +22,7 @@ pub fn section(ui: &Ui, network: Network, news: Option<String>) -> Html {
                 <h3 id="works-title">{ t.s(msg::WORKS_TITLE) }</h3>
                 <span class="spacer" />
                 if !repairs.is_empty() {
-                    <button class="button small" data-do="recover-etcd" onclick={move |_| recover(&repairs)}>
+                    <button class="button small" data-do="recover-etcd" onclick={recover(ui, repairs)}>
                         { t.s(msg::WORKS_RECOVER) }
                     </button>
                 }
@@ -38,10 +38,9 @@ pub fn section(ui: &Ui, network: Network, news: Option<String>) -> Html {
     }
 }
 
-fn recover(repairs: &[protocol::Fault]) {
+fn recover(ui: &Ui, repairs: Vec<protocol::Fault>) -> Callback<MouseEvent> {
     // The button is about to disappear.
-    crate::dom::focus(".sheet");
-    repairs.iter().cloned().for_each(cluster::inject);
+    ui.on(ClusterIntent::Faults(repairs)).reform(|_| crate::dom::focus(".sheet"))
 }
 
 fn verdict_row(t: T, capability: Capability, verdict: &Verdict) -> Html {

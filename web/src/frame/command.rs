@@ -9,12 +9,12 @@ use protocol::query::{ChangesQuery, CommandQuery, EncryptionQuery, KeyQuery, Pat
 use yew::prelude::*;
 
 use super::commands::Commands;
-use crate::actions::step;
 use crate::components::learn_link;
-use crate::query::{QueryState, use_query};
+use crate::effects::query::{QueryState, use_query};
 use crate::state::following::command::{Followed, Instead, Named};
 use crate::state::frame::transport;
 use crate::state::learn::failure;
+use crate::state::page::SteppingIntent;
 use crate::state::session::Session;
 use crate::state::stepper::Screen;
 use crate::state::view::View;
@@ -115,10 +115,8 @@ fn line_of_view(props @ Props { ui, session, view }: &Props) -> Html {
     let answer = failure::answer(&session.path.explanation, ui.guidance)
         .filter(|_| is_overview && mark != Some(Mark::Success));
     let is_stepping = || !matches!(view.stepper.cursor(&session.path).screen, Screen::Client | Screen::Start);
-    let skip = transport::next_object(session).filter(|_| is_overview && is_stepping()).map(|next| {
-        let (ui, stride) = (ui.clone(), view.stepper.stride);
-        move |_| step::next_object(&ui, next, stride)
-    });
+    let skip = transport::next_object(session).filter(|_| is_overview && is_stepping());
+    let skip = skip.map(|_| ui.on(SteppingIntent::NextObject));
     html! {
         <>
             <div

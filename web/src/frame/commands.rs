@@ -7,9 +7,8 @@ use protocol::{RunId, TraceId};
 use yew::prelude::*;
 
 use super::command::Status;
-use crate::actions::step;
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::query::{self, use_query};
+use crate::effects::query::{self, use_query};
 use crate::state::session::SessionAction;
 use crate::state::views::overview::following::title;
 use crate::ui::{Icon, Ui, icon};
@@ -58,7 +57,7 @@ fn list(props: &ListProps) -> Html {
     let Some((lines, writes)) = &*kept else { return Html::default() };
     let entry = |line: u64, e: &CommandExplanation, text: &str, note: String| {
         let (session, close, run, selection) =
-            (props.ui.session.clone(), props.close.clone(), e.run, e.selection);
+            (props.ui.dispatcher.clone(), props.close.clone(), e.run, e.selection);
         let onclick = move |_| {
             session.dispatch(SessionAction::ChooseCommand(ShownCommand { line, run }, selection));
             close.emit(());
@@ -93,7 +92,7 @@ fn list(props: &ListProps) -> Html {
     let write = |request: &Request| {
         let (ui, close, trace) = (props.ui.clone(), props.close.clone(), request.trace);
         let onclick = move |_| {
-            step::follow(&ui, trace);
+            ui.dispatch(SessionAction::Follow(Some(trace)));
             close.emit(());
         };
         html! {

@@ -11,16 +11,16 @@ use crate::components::files::{FileButtons, files_button};
 use crate::components::splitter::Splitter;
 use crate::components::tabs::{TabItem, TabList};
 use crate::components::terminal_pane::TerminalPane;
-use crate::state::components::notice::Topic;
+use crate::effects::terminals;
 use crate::state::frame::layout::{self, Layout, Mode};
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::inspected::{Inspected, is_outdated};
-use crate::state::session::SessionAction;
+use crate::state::page::CommandIntent;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
 use crate::store::Handle;
 use crate::ui::{Icon, Ui, icon};
-use crate::{actions, dom, terminals, views};
+use crate::{dom, views};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -49,16 +49,6 @@ pub fn dock(props: &Props) -> Html {
         }
     };
 
-    use_effect_with((), {
-        let (ui, opener) = (ui.clone(), ui.clone());
-        move |()| {
-            terminals::on_command(move |id| ui.frame(FrameAction::Select(Tab::Terminal(id))));
-            terminals::on_all_busy(move |has_room| match has_room {
-                true => opener.frame(FrameAction::NewTerminal),
-                false => opener.session.dispatch(SessionAction::Notify(Topic::TerminalsBusy, String::new())),
-            });
-        }
-    });
     // The focus follows `vi` or `kubectl edit` to the editor and back. In the drawer, the two swap places.
     let editing = use_mut_ref(|| None);
     use_effect_with(view.editor.doc.terminal(), move |now| match (editing.replace(*now), now) {
@@ -104,14 +94,7 @@ pub fn dock(props: &Props) -> Html {
         .filter(|_| !session.in_first_hour())
         .map(|m| (m.name.clone(), m.client_url.clone()));
     let file_buttons = visible(Tab::Editor).then(|| {
-        html! {
-            <FileButtons
-                ui={ui.clone()}
-                doc={view.editor.doc.clone()}
-                ready={session.has_cluster()}
-                paused={session.paused()}
-            />
-        }
+        html! { <FileButtons ui={ui.clone()} doc={view.editor.doc.clone()} ready={session.has_cluster()} /> }
     });
     // A value that the user is changing keeps its mark.
     let unedited = inspected.text.as_ref().filter(|_| !view.editor.doc.edited);
@@ -190,7 +173,6 @@ pub fn dock(props: &Props) -> Html {
                             beside_snapshot={view.shown_file().is_some()}
                             waits_for_editor={waiting(id) && !shown_in_editor(id)}
                             other_endpoint={other_endpoint.clone()}
-                            speed={view.cluster.speed}
                         />
                     }
                 </div>
@@ -209,8 +191,7 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
         }
     };
     let action = |name, label, picture, action| button(name, t.s(label).into(), picture, ui.on_frame(action));
-    let closer = ui.clone();
-    let close = Callback::from(move |_| actions::terminal::close(&closer, id));
+    let close = ui.on(CommandIntent::CloseTerminal(id));
     let is_drawer = matches!(layout.dock, layout::Dock::Row | layout::Dock::Tabs);
     let (expand, expand_icon) = match layout.expanded {
         true => (msg::TERMINAL_SHRINK, Icon::Minimize2),

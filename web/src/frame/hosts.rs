@@ -6,8 +6,8 @@ use protocol::query::raft::Messages;
 use protocol::query::{Cluster, Host};
 use yew::prelude::*;
 
-use crate::actions::cluster;
 use crate::state::views::raft::consequences;
+use crate::ui::Ui;
 use i18n::{T, msg};
 
 /// Returns the label and the fault that stop a running host or start a stopped one.
@@ -19,7 +19,8 @@ pub fn toggle(t: T, host: &Host) -> (&'static str, Fault) {
 }
 
 /// Renders the hosts, if the cluster has a topology.
-pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
+pub fn hosts(ui: &Ui, cluster: &Cluster, messages: &Messages) -> Html {
+    let t = ui.t;
     if cluster.hosts.is_empty() {
         return Html::default();
     }
@@ -41,7 +42,7 @@ pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
                     class="button small"
                     aria-label={format!("{label}: {}", host.name)}
                     aria-describedby={id.clone()}
-                    onclick={move |_| cluster::inject(fault.clone())}
+                    onclick={ui.on(fault)}
                 >
                     { label }
                 </button>

@@ -5,11 +5,11 @@ use yew::prelude::*;
 
 use super::navigation::ViewMenu;
 use super::transport::Transport;
-use crate::actions::upload;
 use crate::components::api_servers;
 use crate::components::size::use_size;
 use crate::components::snapshot::SnapshotBar;
-use crate::query::{self, use_query};
+use crate::components::upload;
+use crate::effects::query::{self, use_query};
 use crate::state::components::api_server;
 use crate::state::components::files::upload::Target;
 use crate::state::inspected::Inspected;

@@ -4,14 +4,12 @@ use protocol::{ETCD, KUBERNETES, ViewKind};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::actions::page;
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::prefs::{Prefs, PrefsAction};
+use crate::effects::prefs::{Prefs, PrefsAction};
 use crate::state::frame::FrameAction;
 use crate::state::frame::place::Place;
 use crate::state::learn::LearnPage;
-use crate::state::session::SessionAction;
-use crate::state::teach::TeachTab;
+use crate::state::page::{ClusterIntent, EditorIntent};
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Icon, Ui, icon};
 use i18n::{Lang, Msg, T, msg, num, say};
@@ -36,12 +34,9 @@ pub fn places(ui: &Ui) -> [(Place, &'static str, Msg, Callback<()>); 3] {
         let ui = ui.clone();
         Callback::from(move |()| go(&ui))
     };
-    let playground = open(|ui| ui.session.dispatch(SessionAction::OpenPlayground));
-    let learn = open(|ui| ui.view.dispatch(ViewAction::Learn(Some(LearnPage::Index))));
-    let teach = open(|ui| {
-        let tab = if crate::host::recorder::is_active() { TeachTab::Editor } else { TeachTab::Results };
-        ui.view.dispatch(ViewAction::Teach(Some(tab)));
-    });
+    let playground = ui.on(ClusterIntent::OpenPlayground);
+    let learn = open(|ui| ui.dispatch(ViewAction::Learn(Some(LearnPage::Index))));
+    let teach = ui.on(EditorIntent::OpenTools);
     [
         (Place::Playground, "playground", msg::PLACE_PLAYGROUND, playground),
         (Place::Learn, "learn", msg::LEARN_TITLE, learn),
@@ -78,7 +73,7 @@ pub fn menu(props: &Props) -> Html {
             }
         };
     let item = |name, title, shortcut, action: fn() -> ViewAction| {
-        let view = props.ui.view.clone();
+        let view = props.ui.dispatcher.clone();
         entry(name, title, shortcut, Callback::from(move |()| view.dispatch(action())))
     };
     let theme = say!(t, msg::THEME_LABEL, name = t.s(props.prefs.theme.key()));
@@ -86,8 +81,7 @@ pub fn menu(props: &Props) -> Html {
     let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
     let toggle_focus = || ViewAction::Frame(FrameAction::ToggleAllControls);
     let present = || ViewAction::Frame(FrameAction::Present(true));
-    let ui = props.ui.clone();
-    let picture = props.view_kind.map(|kind| Callback::from(move |()| page::save_picture(&ui, kind)));
+    let picture = props.view_kind.map(|_| props.ui.on(ClusterIntent::SavePicture));
     let label = html! { <>{ icon(Icon::Menu) }<span>{ t.s(msg::MENU_TITLE) }</span></> };
     html! {
         <div class="menu main-menu" ref={root} {onkeydown}>

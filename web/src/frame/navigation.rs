@@ -78,7 +78,7 @@ pub struct Props {
 
 #[component(Rail)]
 pub fn rail(Props { ui, current }: &Props) -> Html {
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     html! {
         <nav class="rail" id="region-views" aria-label={ui.t.s(msg::VIEWS_LABEL)}>
             { groups(ui.t, *current, Callback::from(move |kind| view.dispatch(ViewAction::Open(kind)))) }
@@ -90,7 +90,7 @@ pub fn rail(Props { ui, current }: &Props) -> Html {
 #[component(ViewMenu)]
 pub fn view_menu(Props { ui, current }: &Props) -> Html {
     let MenuHandle { root, button, open, close, onkeydown } = use_menu(".view-menu button");
-    let (t, view) = (ui.t, ui.view.clone());
+    let (t, view) = (ui.t, ui.dispatcher.clone());
     let choose = Callback::from(move |kind| {
         close.emit(());
         view.dispatch(ViewAction::Open(kind));
@@ -121,13 +121,13 @@ pub fn pages(ui: &Ui, view: &View) -> Html {
     let page = |name, picture, label, is_current: bool, action: FrameAction| {
         let (ui, kind) = (ui.clone(), view.view_kind);
         let onclick = Callback::from(move |_| {
-            ui.view.dispatch(ViewAction::Panel(None));
-            ui.view.dispatch(ViewAction::Open(kind));
+            ui.dispatch(ViewAction::Panel(None));
+            ui.dispatch(ViewAction::Open(kind));
             ui.frame(action);
         });
         item(name, picture, label, is_current && view.shows_view(), onclick)
     };
-    let dispatcher = ui.view.clone();
+    let dispatcher = ui.dispatcher.clone();
     let learn = Callback::from(move |_| dispatcher.dispatch(ViewAction::Learn(Some(LearnPage::Index))));
     let (editor, terminal) =
         (FrameAction::Show(Tab::Editor), FrameAction::Show(Tab::Terminal(frame.terminal)));

@@ -2,25 +2,31 @@
 //! search finds.
 
 use protocol::query::RaftRole;
+use protocol::query::turn_on::EXAMPLE;
 use protocol::worker::ClusterKind;
+use protocol::worker::Request;
 use protocol::{Fault, ViewKind};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::actions::{cluster, command, encrypt, open, page, primary, step, upload};
 use crate::components::text_field::TextField;
+use crate::components::upload;
 use crate::dom::{self, reveal};
+use crate::effects::prefs::{Prefs, PrefsAction, Theme};
 use crate::highlight::use_highlight;
 use crate::host::{self, learn::use_search};
 use crate::keys::{Keys, VIEW_KEYS};
-use crate::prefs::{Prefs, PrefsAction, Theme};
+use crate::links;
+use crate::state::components::files::samples;
 use crate::state::components::files::upload::Target;
 use crate::state::frame::FrameAction;
 use crate::state::frame::palette::fits;
 use crate::state::frame::rewind::fault_name;
+use crate::state::frame::transport::SPEEDS;
 use crate::state::frame::transport::primary::Primary;
 use crate::state::learn::catalog::{Hit, HitKind};
 use crate::state::learn::{Launch, LearnPage};
+use crate::state::page::{ClusterIntent, CommandIntent, FileIntent, SteppingIntent};
 use crate::state::session::Session;
 use crate::state::view::{Panel, Subject, View, ViewAction};
 use crate::state::views::bytes::BytesAction;
@@ -69,48 +75,44 @@ struct Action {
     /// Additional search keywords.
     find: String,
     key: &'static str,
-    act: Box<dyn Fn()>,
+    act: Callback<()>,
 }
 
 fn actions(props: &Props, field: bool) -> Vec<Action> {
-    let t = props.ui.t;
+    let (ui, t) = (&props.ui, props.ui.t);
     let mut all: Vec<Action> = Vec::new();
-    let mut add = |name: String, key: &'static str, act: Box<dyn Fn()>| {
+    let mut add = |name: String, key: &'static str, act: Callback<()>| {
         all.push(Action { name, find: String::new(), key, act });
     };
     let view = |action: fn() -> ViewAction| {
-        let view = props.ui.view.clone();
-        Box::new(move || view.dispatch(action())) as Box<dyn Fn()>
+        let view = props.ui.dispatcher.clone();
+        Callback::from(move |()| view.dispatch(action()))
     };
-    {
-        let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
-        let name = Primary::of(&props.session, &props.view).label(t, &props.session, &props.view);
-        add(name, "Ctrl ⏎", Box::new(move || primary::press(&ui, &session, &view)));
-    }
+    let name = Primary::of(&props.session, &props.view).label(t, &props.session, &props.view);
+    add(name, "Ctrl ⏎", ui.on(SteppingIntent::Primary));
     for (at, view_kind) in ViewKind::ALL.into_iter().enumerate() {
-        let view = props.ui.view.clone();
+        let view = props.ui.dispatcher.clone();
         let key = VIEW_KEYS.get(at).copied().unwrap_or_default();
         let name = say!(t, msg::PALETTE_VIEW, view = t.s(terms::view(view_kind)));
-        add(name, key, Box::new(move || view.dispatch(ViewAction::Open(view_kind))));
+        add(name, key, Callback::from(move |()| view.dispatch(ViewAction::Open(view_kind))));
     }
-    let ui = props.ui.clone();
-    add(t.s(msg::START_SHOW).to_string(), "", Box::new(move || page::show_start(&ui)));
+    add(t.s(msg::START_SHOW).to_string(), "", ui.on(SteppingIntent::ShowStart));
     // Copying a field and moving to its neighbours require a highlighted field.
     let about_field = [msg::PALETTE_COPY, msg::PALETTE_COPY_PATH, msg::PALETTE_OUT, msg::PALETTE_INTO];
     for (shown, key, shift, name) in
         SHORTCUTS.into_iter().filter(|(.., name)| field || !about_field.contains(name))
     {
         let keys = props.keys.clone();
-        add(t.s(name).into(), shown, Box::new(move || _ = keys.press(key, shift)));
+        add(t.s(name).into(), shown, Callback::from(move |()| _ = keys.press(key, shift)));
     }
     let keys = props.keys.clone();
-    add(t.s(msg::KEY_TERMINAL_NEXT).into(), "Ctrl `", Box::new(move || keys.terminal(Some(0))));
+    add(t.s(msg::KEY_TERMINAL_NEXT).into(), "Ctrl `", Callback::from(move |()| keys.terminal(Some(0))));
     let keys = props.keys.clone();
-    add(t.s(msg::KEY_ESCAPE).into(), "Esc", Box::new(move || keys.escape()));
-    add(t.s(msg::KEY_REGION).into(), "F6", Box::new(|| dom::next_region(true)));
+    add(t.s(msg::KEY_ESCAPE).into(), "Esc", Callback::from(move |()| keys.escape()));
+    add(t.s(msg::KEY_REGION).into(), "F6", Callback::from(|()| dom::next_region(true)));
     add(t.s(msg::SOURCE_OWN).to_string(), "", {
-        let view = props.ui.view.clone();
-        Box::new(move || {
+        let view = props.ui.dispatcher.clone();
+        Callback::from(move |()| {
             view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Pasted)));
             view.dispatch(ViewAction::Show(ViewKind::Bytes));
         })
@@ -122,55 +124,48 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         (Panel::Help, msg::HELP_TITLE, "?"),
     ];
     for (panel, name, key) in panels {
-        let view = props.ui.view.clone();
-        add(t.s(name).into(), key, Box::new(move || view.dispatch(ViewAction::Panel(Some(panel)))));
+        let view = props.ui.dispatcher.clone();
+        add(t.s(name).into(), key, Callback::from(move |()| view.dispatch(ViewAction::Panel(Some(panel)))));
     }
-    for (name, what) in open::samples() {
-        let ui = props.ui.clone();
+    for (name, what) in samples::all() {
         let label = say!(t, msg::PALETTE_OPEN, name, what = t.s(what));
-        add(label, "", Box::new(move || open::open(&ui, name)));
+        add(label, "", ui.on(FileIntent::Open(format!("~/{name}"), None)));
     }
-    let paused = props.session.paused();
-    let server = props.ui.server.clone();
+    let server = &ui.server;
     let target = server.encryption_target();
     match props.session.cluster.encryption.is_empty() {
         _ if !props.session.has_api_server() => {}
         true => add(
             t.s(msg::ENCRYPTION_OPEN).to_string(),
             "",
-            Box::new(move || encrypt::configure(Some(encrypt::EXAMPLE.to_string()), target, paused)),
+            ui.on(ClusterIntent::Encrypt(Some(EXAMPLE.into()), target)),
         ),
-        false => add(
-            t.s(msg::ENCRYPTION_OFF).to_string(),
-            "",
-            Box::new(move || encrypt::configure(None, target, paused)),
-        ),
+        false => add(t.s(msg::ENCRYPTION_OFF).to_string(), "", ui.on(ClusterIntent::Encrypt(None, target))),
     }
-    add(
-        say!(t, msg::CACHE_RESTART, name = server.name),
-        "",
-        Box::new(move || command::restart_server(&server, paused)),
-    );
+    add(say!(t, msg::CACHE_RESTART, name = server.name), "", ui.on(ClusterIntent::RestartServer));
     add(t.s(msg::TERMINAL_NEW).to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
-    let ui = props.ui.clone();
-    add(t.s(msg::LESSON_FILE).to_string(), "", Box::new(move || upload::choose(&ui, Target::Exercise)));
-    add(t.s(msg::UNDO_ACTION).to_string(), "", Box::new(cluster::undo_action));
+    add(t.s(msg::LESSON_FILE).to_string(), "", upload::on_click(ui, Target::Exercise));
+    add(t.s(msg::UNDO_ACTION).to_string(), "", ui.on(Request::UndoAction));
     if props.session.is_copy() {
-        add(t.s(msg::TABS_TAKE_OVER).to_string(), "", Box::new(cluster::take_over));
+        add(t.s(msg::TABS_TAKE_OVER).to_string(), "", ui.on(Request::TakeOver));
     }
     if props.session.lesson.is_some() {
-        add(t.s(msg::LESSON_LEAVE).to_string(), "", Box::new(cluster::leave_guest));
+        add(t.s(msg::LESSON_LEAVE).to_string(), "", ui.on(Request::LeaveGuest));
     } else if !matches!(props.session.kind, ClusterKind::Own | ClusterKind::StandIn) {
-        add(t.s(msg::CLUSTER_OWN).to_string(), "", Box::new(cluster::leave_guest));
+        add(t.s(msg::CLUSTER_OWN).to_string(), "", ui.on(Request::LeaveGuest));
     }
     for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {
         let prefs = props.prefs.dispatcher();
-        add(lang.own_name().to_string(), "", Box::new(move || prefs.dispatch(PrefsAction::Lang(lang))));
+        add(
+            lang.own_name().to_string(),
+            "",
+            Callback::from(move |()| prefs.dispatch(PrefsAction::Lang(lang))),
+        );
     }
     for theme in Theme::ALL.into_iter().filter(|theme| *theme != props.prefs.theme) {
         let prefs = props.prefs.dispatcher();
         let name = say!(t, msg::THEME_LABEL, name = t.s(theme.key()));
-        add(name, "", Box::new(move || prefs.dispatch(PrefsAction::Theme(theme))));
+        add(name, "", Callback::from(move |()| prefs.dispatch(PrefsAction::Theme(theme))));
     }
     all.extend(keyword_actions(props));
     all
@@ -178,54 +173,47 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
 
 /// Returns the actions that have search keywords, in both the current language and English.
 fn keyword_actions(props: &Props) -> Vec<Action> {
-    let t = props.ui.t;
+    let (ui, t) = (&props.ui, props.ui.t);
     let mut all = Vec::new();
     let words = |find: Msg| [t, T(Lang::En)].map(|t| t.s(find)).join(" ");
-    let lessons = props.ui.view.clone();
+    let lessons = props.ui.dispatcher.clone();
     all.push(Action {
         name: t.s(msg::LEARN_TITLE).to_string(),
         find: words(msg::FIND_LEARN),
         key: "L",
-        act: Box::new(move || lessons.dispatch(ViewAction::Learn(Some(LearnPage::Index)))),
+        act: Callback::from(move |()| lessons.dispatch(ViewAction::Learn(Some(LearnPage::Index)))),
     });
-    let mut add = |find: Msg, name: String, act: Box<dyn Fn()>| {
+    let mut add = |find: Msg, name: String, act: Callback<()>| {
         all.push(Action { name, find: words(find), key: "", act });
     };
-    let (ui, focus) = (props.ui.clone(), crate::state::share::focus(&props.session, &props.view.stepper));
-    add(msg::FIND_SHARE, t.s(msg::CLUSTER_SHARE).to_string(), Box::new(move || cluster::share(&ui, focus)));
-    add(msg::FIND_EXPORT, t.s(msg::CLUSTER_EXPORT).to_string(), Box::new(cluster::export));
-    let ui = props.ui.clone();
-    add(
-        msg::FIND_IMPORT,
-        t.s(msg::CLUSTER_IMPORT).to_string(),
-        Box::new(move || upload::choose(&ui, Target::Cluster)),
-    );
+    add(msg::FIND_SHARE, t.s(msg::CLUSTER_SHARE).to_string(), ui.on(ClusterIntent::Share));
+    add(msg::FIND_EXPORT, t.s(msg::CLUSTER_EXPORT).to_string(), ui.on(Request::ExportCluster));
+    add(msg::FIND_IMPORT, t.s(msg::CLUSTER_IMPORT).to_string(), upload::on_click(ui, Target::Cluster));
     // Resetting deletes the cluster, so this only opens the panel that has the warning and the button.
-    let view = props.ui.view.clone();
-    let open_panel = move || view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));
-    add(msg::FIND_RESET, t.s(msg::CLUSTER_RESET).to_string(), Box::new(open_panel));
+    let view = props.ui.dispatcher.clone();
+    let open_panel = move |()| view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));
+    add(msg::FIND_RESET, t.s(msg::CLUSTER_RESET).to_string(), open_panel.into());
     if props.view.shows_view() {
-        let (ui, kind) = (props.ui.clone(), props.view.view_kind);
-        add(
-            msg::FIND_PICTURE,
-            t.s(msg::MENU_PICTURE).into(),
-            Box::new(move || page::save_picture(&ui, kind)),
-        );
+        add(msg::FIND_PICTURE, t.s(msg::MENU_PICTURE).into(), ui.on(ClusterIntent::SavePicture));
     }
     if host::has_links() {
         let (name, code) = match &props.session.scenario {
-            Some(scenario) => (msg::PALETTE_EMBED_ANSWER, page::scenario_embed_code(&scenario.answer, t.0)),
-            None => (msg::PALETTE_EMBED, page::view_embed_code(props.view.view_kind)),
+            Some(scenario) => (msg::PALETTE_EMBED_ANSWER, links::scenario_embed_code(&scenario.answer, t.0)),
+            None => (msg::PALETTE_EMBED, links::view_embed_code(props.view.view_kind)),
         };
-        add(msg::FIND_EMBED, t.s(name).into(), Box::new(move || host::then(host::copy(&code), |_| {})));
+        add(
+            msg::FIND_EMBED,
+            t.s(name).into(),
+            Callback::from(move |()| host::then(host::copy(&code), |_| {})),
+        );
     }
-    let (cluster, paused) = (&props.session.cluster, props.session.paused());
+    let cluster = &props.session.cluster;
     if let Some(revision) = cluster.source.copy().map(|copy| copy.revision) {
         let compact = format!("etcdctl compact {revision}");
         add(
             msg::FIND_COMPACT,
             say!(t, msg::PALETTE_COMPACT, n = num(revision)),
-            Box::new(move || command::run(&compact, paused)),
+            ui.on(CommandIntent::Run(compact)),
         );
     }
     let leader = cluster.leader().map(|m| &m.name);
@@ -234,7 +222,7 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
             Fault::Crash { process } if leader == Some(process) => say!(t, msg::FAULT_LEADER, process),
             _ => fault_name(t, &fault),
         };
-        add(find, name, Box::new(move || cluster::inject(fault.clone())));
+        add(find, name, ui.on(fault));
     };
     for p in &cluster.processes {
         let process = p.name.clone();
@@ -265,10 +253,9 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
             if is_cut { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } },
         );
     }
-    for (speed, shown) in step::SPEEDS.into_iter().filter(|(speed, _)| *speed != props.view.cluster.speed) {
-        let (ui, session) = (props.ui.clone(), props.session.clone());
+    for (speed, shown) in SPEEDS.into_iter().filter(|(speed, _)| *speed != props.view.cluster.speed) {
         let name = format!("{}: {shown}", t.s(msg::CLOCK_SPEED));
-        add(msg::FIND_SPEED, name, Box::new(move || step::speed(&ui, &session, speed)));
+        add(msg::FIND_SPEED, name, ui.on(SteppingIntent::Speed(speed)));
     }
     all
 }
@@ -280,8 +267,13 @@ fn open_hit(ui: &Ui, Hit { kind, id, title, .. }: Hit) -> Action {
         HitKind::Lesson => (msg::SEARCH_LESSON, |id| ViewAction::Launch(Some(Launch::Lesson(id)))),
         HitKind::Term => (msg::GLOSSARY_TITLE, ViewAction::Glossary),
     };
-    let (name, view) = (format!("{}: {title}", ui.t.s(label)), ui.view.clone());
-    Action { name, find: String::new(), key: "", act: Box::new(move || view.dispatch(action(id.clone()))) }
+    let (name, view) = (format!("{}: {title}", ui.t.s(label)), ui.dispatcher.clone());
+    Action {
+        name,
+        find: String::new(),
+        key: "",
+        act: Callback::from(move |()| view.dispatch(action(id.clone()))),
+    }
 }
 
 /// A visible button, with its label and the label of its region.
@@ -347,7 +339,7 @@ pub fn palette(props: &Props) -> Html {
     let others = buttons.iter().filter(|b| !all.iter().any(|a| a.name == b.name)).map(|b| {
         let element = b.element.clone();
         let name = format!("{}: {}", b.place, b.name);
-        Action { name, find: String::new(), key: b.key, act: Box::new(move || element.click()) }
+        Action { name, find: String::new(), key: b.key, act: Callback::from(move |()| element.click()) }
     });
     let others: Vec<Action> = others.collect();
     all.extend(others);
@@ -356,14 +348,14 @@ pub fn palette(props: &Props) -> Html {
     let hits = use_search(t.0, (*text).clone().into());
     list.extend(hits.iter().flat_map(|hits| hits.iter()).map(|hit| open_hit(&props.ui, hit.clone())));
     if list.is_empty() && hits.is_some() {
-        let view = props.ui.view.clone();
-        let act = Box::new(move || view.dispatch(ViewAction::Learn(Some(LearnPage::Answers))));
+        let view = props.ui.dispatcher.clone();
+        let act = Callback::from(move |()| view.dispatch(ViewAction::Learn(Some(LearnPage::Answers))));
         list.push(Action { name: t.s(msg::PALETTE_NONE).into(), find: String::new(), key: "", act });
     }
     let count = list.len();
     let at = (*chosen).min(count.saturating_sub(1));
     let close = {
-        let view = props.ui.view.clone();
+        let view = props.ui.dispatcher.clone();
         move || view.dispatch(ViewAction::Frame(FrameAction::Palette(false)))
     };
     let oninput = {
@@ -380,7 +372,7 @@ pub fn palette(props: &Props) -> Html {
         Callback::from(move |at: usize| {
             close();
             if let Some(action) = list.get(at) {
-                (action.act)();
+                action.act.emit(());
             }
         })
     };

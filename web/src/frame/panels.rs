@@ -1,18 +1,20 @@
 //! The panels that open over the editor or the view: files, cluster, help and glossary.
 
 use i18n::{Msg, msg, terms};
+use protocol::worker::Request;
 use protocol::{Config, Profile, Topology};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::{availability, hosts, status};
-use crate::actions::{cluster, upload};
 use crate::components::files::FileList;
 use crate::components::glossary::{GlossaryPanel, Prose};
 use crate::components::text_field::TextField;
+use crate::components::upload;
 use crate::components::{help, processes};
 use crate::state::components::files::upload::Target;
 use crate::state::frame::status::news;
+use crate::state::page::ClusterIntent;
 use crate::state::session::Session;
 use crate::state::view::{Panel, View, ViewAction};
 use crate::store::Handle;
@@ -49,7 +51,7 @@ pub fn sheet(props: &Props) -> Html {
         }
     });
     let Props { ui, view, .. } = props;
-    let (t, dispatcher) = (ui.t, ui.view.clone());
+    let (t, dispatcher) = (ui.t, ui.dispatcher.clone());
     let close = Callback::from(move |_: MouseEvent| dispatcher.dispatch(ViewAction::Panel(None)));
     let section = use_state(|| 0);
     let (title, body) = match props.panel {
@@ -111,10 +113,10 @@ const SECTIONS: [(Msg, Section); 4] = [
     (msg::CLUSTER_FILE, file_section),
 ];
 
-fn status_section(Props { ui, session, view, .. }: &Props) -> Html {
+fn status_section(Props { ui, session, .. }: &Props) -> Html {
     html! {
         <>
-            { status::time(ui, session, view) }
+            { status::time(ui, session) }
             { availability::section(ui, session.network(), news(ui.t, session)) }
         </>
     }
@@ -123,8 +125,8 @@ fn status_section(Props { ui, session, view, .. }: &Props) -> Html {
 fn processes_section(Props { ui, session, .. }: &Props) -> Html {
     html! {
         <>
-            { processes::processes(ui, &session.cluster, !session.in_real_time()) }
-            { hosts::hosts(ui.t, &session.cluster, &session.messages) }
+            { processes::processes(ui, &session.cluster) }
+            { hosts::hosts(ui, &session.cluster, &session.messages) }
         </>
     }
 }
@@ -139,7 +141,7 @@ fn file_section(Props { ui, .. }: &Props) -> Html {
         <>
             <p>{ t.s(msg::CLUSTER_FILE_TEXT) }</p>
             <div class="row gap wrap">
-                <button class="button" onclick={Callback::from(|_| cluster::export())} data-do="export">
+                <button class="button" onclick={ui.on(Request::ExportCluster)} data-do="export">
                     { t.s(msg::CLUSTER_EXPORT) }
                 </button>
                 <button class="button" onclick={upload::on_click(ui, Target::Cluster)} data-do="import">
@@ -211,17 +213,14 @@ fn new_cluster(props: &NewClusterProps) -> Html {
     let set_profile: fn(&mut Config, &str) = |config, name| {
         (config.profile, config.topology) = (Profile::from_name(name).unwrap_or_default(), None);
     };
-    let begin = {
-        let config = config.clone();
-        Callback::from(move |_: MouseEvent| cluster::reset((*config).clone()))
-    };
+    let begin = props.ui.on(ClusterIntent::Reset((*config).clone().into()));
     let set_topology: fn(&mut Config, &str) = |c, name| c.topology = Topology::from_name(name);
     html! {
         <>
             <div class="row gap wrap">
                 <button
                     class="button"
-                    onclick={|_| cluster::reset(Config::single_control_plane())}
+                    onclick={props.ui.on(ClusterIntent::Reset(Config::single_control_plane().into()))}
                     data-do="single-control-plane"
                 >
                     { t.s(msg::CLUSTER_SINGLE) }

@@ -5,7 +5,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::state::frame::rewind::{Slider, action_name};
-use crate::state::session::{Session, SessionAction};
+use crate::state::page::SteppingIntent;
+use crate::state::session::Session;
 use crate::store::Handle;
 use crate::ui::Ui;
 
@@ -23,10 +24,10 @@ pub fn rewind(Props { ui, session }: &Props) -> Html {
     let position = dragged.unwrap_or_else(|| slider.position(session.target_event()));
     let value = |e: &Event| e.target_unchecked_into::<HtmlInputElement>().value().parse().ok();
     let (on_drag, on_release, on_blur) = (dragged.setter(), dragged.setter(), dragged.setter());
-    let (latest, dispatcher) = (session.clone(), ui.session.clone());
+    let (latest, dispatcher) = (session.clone(), ui.dispatcher.clone());
     let onchange = move |e: Event| {
         let event = value(&e).map(|position| Slider::new(&latest.timeline).event(position));
-        event.into_iter().for_each(|event| dispatcher.dispatch(SessionAction::ShowMoment(event)));
+        event.into_iter().for_each(|event| dispatcher.dispatch(SteppingIntent::ShowMoment(event)));
         on_release.set(None);
     };
     let moment = slider.describe(t, position);

@@ -1,12 +1,13 @@
 //! The cluster's status, and the first sections of the panel that it opens: the clock, undo and rewind.
 
 use i18n::msg;
+use protocol::worker::Request;
 use yew::prelude::*;
 
 use super::rewind::Rewind;
-use crate::actions::{cluster, step};
 use crate::state::frame::rewind::action_name;
 use crate::state::frame::status::{self, Health};
+use crate::state::page::SteppingIntent;
 use crate::state::session::Session;
 use crate::state::view::{Panel, View, ViewAction};
 use crate::store::Handle;
@@ -21,7 +22,7 @@ pub fn button(ui: &Ui, session: &Session, view: &View) -> Html {
         Health::Attention => "attention",
         Health::Failure => "failure",
     };
-    let dispatcher = ui.view.clone();
+    let dispatcher = ui.dispatcher.clone();
     html! {
         <button
             class="button quiet status"
@@ -39,13 +40,9 @@ pub fn button(ui: &Ui, session: &Session, view: &View) -> Html {
 }
 
 /// Renders the controls of the cluster's time.
-pub fn time(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
+pub fn time(ui: &Ui, session: &Handle<Session>) -> Html {
     let (t, paused, last) = (ui.t, session.paused(), session.last_action());
-    let toggle = {
-        let (ui, session, view) = (ui.clone(), session.clone(), view.clone());
-        move |_| step::toggle_run(&ui, &session, &view)
-    };
-    let undo = last.map(|_| |_| cluster::undo_action());
+    let undo = last.map(|_| ui.on(Request::UndoAction));
     html! {
         <div class="cluster-time">
             <div class="row wrap">
@@ -53,7 +50,7 @@ pub fn time(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
                     class="button"
                     data-do={if paused { "run" } else { "pause" }}
                     disabled={!session.has_cluster()}
-                    onclick={toggle}
+                    onclick={ui.on(SteppingIntent::ToggleRun)}
                 >
                     { icon(if paused { Icon::Play } else { Icon::Pause }) }
                     { t.s(if paused { msg::DO_RESUME } else { msg::CLOCK_PAUSE }) }

@@ -5,11 +5,11 @@ use protocol::ViewKind;
 use yew::prelude::*;
 
 use super::menu::{Menu, focus_toggle, language_select, places};
-use crate::actions::{cluster, page};
 use crate::components::search_field::search_field;
-use crate::prefs::Prefs;
+use crate::effects::prefs::Prefs;
 use crate::state::frame::FrameAction;
 use crate::state::frame::place::Place;
+use crate::state::page::{ClusterIntent, SteppingIntent};
 use crate::ui::{Icon, Ui, icon, logo};
 
 #[derive(Properties, PartialEq)]
@@ -25,8 +25,6 @@ pub struct Props {
     pub prefs: UseReducerHandle<Prefs>,
     /// The last revision saved in the browser.
     pub saved: Option<u64>,
-    /// What a share link would show.
-    pub focus: protocol::view::Focus,
     /// The places, Share and the language are in the menu.
     pub narrow: bool,
     /// Whether the controls that a lesson's step does not use are hidden; `None` if the step cannot hide them.
@@ -36,8 +34,7 @@ pub struct Props {
 #[component(TopBar)]
 pub fn top_bar(props: &Props) -> Html {
     let Props { ui, narrow, is_focused, .. } = props;
-    let (t, home, sender, focus) = (ui.t, ui.clone(), ui.clone(), props.focus);
-    let share = Callback::from(move |()| cluster::share(&sender, focus));
+    let (t, share) = (ui.t, ui.on(ClusterIntent::Share));
     let shows_all = *is_focused != Some(true);
     html! {
         <header class="top" id="region-top">
@@ -46,7 +43,7 @@ pub fn top_bar(props: &Props) -> Html {
                     <button
                         data-do="home"
                         title={t.s(msg::START_SHOW)}
-                        onclick={move |_| page::show_start(&home)}
+                        onclick={ui.on(SteppingIntent::ShowStart)}
                     >
                         { logo() }
                         <span class="brand-name" lang="en">{ "etcdscope" }</span>

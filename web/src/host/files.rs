@@ -5,30 +5,19 @@ use serde::Deserialize;
 use serde_bytes::ByteBuf;
 use wasm_bindgen::prelude::*;
 
+use crate::state::Ptr;
+use crate::state::components::files::upload::{Upload, UploadError};
 use crate::state::teach::results::Batch;
 
-/// What the user chose or dropped.
-#[derive(Debug, Deserialize)]
-pub struct Upload {
-    pub name: String,
-    /// The browser's `File`.
+/// An [`Upload`] as `files.ts` declares it.
+#[derive(Deserialize)]
+struct Read {
+    name: String,
     #[serde(with = "serde_wasm_bindgen::preserve")]
-    pub file: JsValue,
-    /// The contents. Only their start if the file is too large, and empty after any other `error`.
+    file: JsValue,
     #[serde(default)]
-    pub bytes: ByteBuf,
-    pub error: Option<UploadError>,
-}
-
-/// Why an [`Upload`] was not read completely.
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum UploadError {
-    TooLarge,
-    Folder,
-    Unreadable,
-    /// More than one file.
-    Several,
+    bytes: ByteBuf,
+    error: Option<UploadError>,
 }
 
 #[wasm_bindgen]
@@ -37,9 +26,6 @@ extern "C" {
     fn choose_class_files(folder: bool) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope, js_name = storedClassFiles)]
     fn stored_class_files() -> Promise;
-    /// Deletes the class's files from the browser's storage.
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = clearClassFiles)]
-    pub fn clear_class();
     #[wasm_bindgen(js_namespace = etcdscope, js_name = droppedClassFiles)]
     fn dropped_class_files(event: &JsValue) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope, js_name = chooseUpload)]
@@ -61,7 +47,9 @@ pub fn read_drop(event: &JsValue, limit: usize, done: impl FnOnce(Upload) + 'sta
 fn when_uploaded(promise: Promise, done: impl FnOnce(Upload) + 'static) {
     super::then(promise, |value| {
         if !value.is_null() {
-            done(serde_wasm_bindgen::from_value(value).expect("files.ts declares the same type"));
+            let Read { name, file, bytes, error } =
+                serde_wasm_bindgen::from_value(value).expect("the types agree");
+            done(Upload { name, file: Ptr::new(Box::new(file)), bytes, error });
         }
     });
 }

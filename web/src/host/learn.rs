@@ -16,6 +16,13 @@ extern "C" {
     fn search(lang: &str, query: &str) -> Promise;
 }
 
+/// Downloads the catalog of a language. A notice reports a failure.
+pub fn load_catalog(lang: Lang, done: impl FnOnce(Catalog) + 'static) {
+    super::then(catalog(lang.tag()), |value| {
+        done(serde_wasm_bindgen::from_value(value).expect("it is built in"))
+    });
+}
+
 /// Returns the catalog of a language, which is downloaded once it `is_needed`. A notice reports a failure.
 #[hook]
 pub fn use_catalog(lang: Lang, is_needed: bool) -> Option<Ptr<Catalog>> {

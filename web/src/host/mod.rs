@@ -3,47 +3,30 @@
 pub mod chart;
 pub mod exercise;
 pub mod files;
-pub mod jobs;
 pub mod learn;
 pub mod pending;
-pub mod recorder;
-pub mod sizing;
-pub mod snapshot;
-pub mod stored;
 
 use js_sys::{Array, Function, Object, Promise, Reflect};
-use protocol::{Command, Input, Run, View};
-use serde_bytes::Bytes;
 use wasm_bindgen::prelude::*;
 
 pub use pending::timeout;
-pub use protocol::worker as messages;
-
-use messages::{Message, NoticeKind, Request};
 
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = console, js_name = error)]
     fn log_error(error: &JsValue);
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = listen)]
-    fn set_listener(listener: &Closure<dyn FnMut(JsValue)>);
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = post)]
-    fn post_value(request: JsValue);
-    /// Starts the first cluster.
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn start(boot: &[u8]);
-    /// Stops the cluster that does not respond, by replacing its worker. A [`Message::Restarting`] follows.
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn stop();
+    /// Uses the click that is being handled to allow a later [`copy_reserved`].
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = reserveCopy)]
+    pub fn reserve_copy();
+    /// Resolves to whether the text is on the clipboard.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = copyReserved)]
+    pub fn copy_reserved(text: &str) -> Promise;
     /// Reads a parameter from the URL's fragment or query.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn param(name: &str) -> Option<String>;
     /// Returns the page's URL without its query and fragment.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn place() -> String;
-    /// Returns the URL that opens the cluster in `payload` at the current view.
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = linkTo)]
-    pub fn link_to(payload: &str) -> String;
     /// Returns whether other people can open a link to this page. The single file offers files instead.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = hasLinks)]
     pub fn has_links() -> bool;
@@ -65,60 +48,30 @@ extern "C" {
     /// Creates an [`Editor`] in `host`. `hooks` is an `EditorHooks`.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = editor)]
     pub fn open_editor(host: &web_sys::HtmlElement, text: &str, hooks: &JsValue) -> Promise;
-    /// Saves a file to the user's computer.
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn download(name: &str, bytes: &[u8]);
     /// Returns the text of a paste event.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pasted(event: &JsValue) -> Vec<u8>;
-    /// Loads the texts of the built-in lessons.
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn lessons() -> Promise;
     /// Outlines the elements that match the first of these selectors that matches any. An empty list outlines nothing.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn outline(selectors: Vec<String>);
     /// Outlines the last line of a terminal that contains a text.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = outlineOutput)]
     pub fn outline_output(terminal: u32, text: &str);
-    /// Downloads the current view as a PNG file with this name.
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = savePicture)]
-    pub fn save_picture(name: &str) -> Promise;
     /// Compresses text for a URL.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pack(text: &str) -> Promise;
-    /// Reverses [`pack`]. Resolves to null if the input is damaged.
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn unpack(packed: &str) -> Promise;
     /// Asks for the full screen, which a browser grants only after a click or a key press.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = requestFullscreen)]
     pub fn request_fullscreen();
-    /// Reloads the page.
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn reload();
     /// Returns `count` cryptographically random bytes, in base64.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn random(count: u32) -> String;
     /// Writes text to the clipboard. WebKit allows that only while a click or a key is being handled.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn copy(text: &str) -> Promise;
-    /// Uses the click or key that is being handled to allow a later [`copy_reserved`].
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = reserveCopy)]
-    pub fn reserve_copy();
-    /// Writes text that was not yet known at [`reserve_copy`] to the clipboard. Resolves to whether that succeeded.
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = copyReserved)]
-    pub fn copy_reserved(text: &str) -> Promise;
-    /// Requests that the browser does not evict this site's storage. It may refuse, or prompt the user.
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = persistStorage)]
-    pub fn persist_storage();
     /// Shows the notice of an uncaught error, which does not depend on this module.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = reportPanic)]
     pub fn report_panic(message: &str);
-    /// Reads a preference from browser storage.
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn pref(key: &str) -> Option<String>;
-    /// Writes a preference, and returns whether the browser has stored it. A failure gets a notice.
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = setPref)]
-    pub fn set_pref(key: &str, value: &str) -> bool;
 
     /// One terminal (term.ts).
     #[derive(Clone)]
@@ -199,43 +152,6 @@ extern "C" {
     pub fn go_to_line(this: &Editor, line: u32, select_value: bool);
     #[wasm_bindgen(method, js_name = dispose)]
     pub fn dispose_editor(this: &Editor);
-}
-
-/// Calls `handler` with every message from the worker, for the lifetime of the page.
-pub fn listen(handler: impl Fn(Message) + 'static) {
-    let listener = Closure::new(move |value| {
-        let malformed =
-            |e: serde_wasm_bindgen::Error| Message::Notice { kind: NoticeKind::Fatal, detail: e.to_string() };
-        handler(serde_wasm_bindgen::from_value(value).unwrap_or_else(malformed));
-    });
-    set_listener(&listener);
-    listener.forget();
-}
-
-/// Sends a request to the worker.
-pub fn post(request: Request) {
-    post_value(serde_wasm_bindgen::to_value(&request).expect("event numbers and revisions are below 2^53"));
-}
-
-/// Sends a command to the engine.
-pub fn send(command: Command) {
-    post(Request::Command { bytes: Bytes::new(&protocol::encode(&command)) });
-}
-
-/// Sends an input to the engine, and records it if a recording is active.
-pub fn input(input: Input) {
-    recorder::with(|recording| recording.input(&input));
-    send(Command::Input(input));
-}
-
-/// Sends a [`Command::View`], which is not logged as an input.
-pub fn view(view: View) {
-    send(Command::View(view));
-}
-
-/// Runs, steps or pauses the cluster.
-pub fn run(run: Run) {
-    send(Command::Run(run));
 }
 
 /// Builds the object of callbacks and options that [`open_term`] and [`open_editor`] take.

@@ -6,7 +6,6 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::actions::page;
 use crate::components::learn_link;
 use crate::dom;
 use crate::host;
@@ -38,7 +37,7 @@ pub fn article(Props { ui, title, html, scenario }: &Props) -> Html {
             if let Some(id) = scenario.as_ref().filter(|_| host::has_links()) {
                 <details class="embed-code">
                     <summary>{ t.s(msg::ARTICLE_EMBED) }</summary>
-                    <code lang="en">{ page::scenario_embed_code(id, t.0) }</code>
+                    <code lang="en">{ crate::links::scenario_embed_code(id, t.0) }</code>
                 </details>
             }
         </>
@@ -60,7 +59,7 @@ pub fn return_to_section(scenario: &str) -> bool {
 /// Follows the links of every article, which includes the one that `web/js/reader.ts` shows outside the application.
 #[hook]
 pub fn use_links(ui: &Ui) {
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     use_effect_with((), move |()| {
         let options = EventListenerOptions::enable_prevent_default();
         let listener =

@@ -5,11 +5,11 @@ use protocol::lesson::LessonSummary;
 use yew::prelude::*;
 
 use super::standing::{finished, mark, minutes, status};
-use crate::actions::assignment;
 use crate::components::lesson::name::save_form;
 use crate::components::lesson::text::plain;
 use crate::state::components::lesson::assignment::Assignment;
 use crate::state::components::lesson::course::Course;
+use crate::state::page::CourseIntent;
 use crate::ui::Ui;
 
 /// Renders the assignments once the engine has summarized all their exercises.
@@ -31,8 +31,8 @@ fn assigned(ui: &Ui, course: &Course, of: &Assignment, skipped: usize) -> Option
     let summaries = course.summaries.get(indexes.clone())?;
     let standings: Vec<_> = indexes.map(|index| course.standing(index)).collect();
     let item = |index: usize, about: &LessonSummary| {
-        let (ui, of, standing) = (ui.clone(), of.clone(), Some(standings[index]));
-        let onclick = move |_| assignment::begin(&ui, &of, index, false);
+        let (standing, onclick) =
+            (Some(standings[index]), ui.on(CourseIntent::StartAssigned(of.clone(), index)));
         let (state, mark) = mark(index + 1, standing);
         html! {
             <li class="tile entry" data-status={state}>
@@ -50,8 +50,7 @@ fn assigned(ui: &Ui, course: &Course, of: &Assignment, skipped: usize) -> Option
     };
     let items =
         summaries.iter().enumerate().filter_map(|(index, about)| Some(item(index, about.as_ref().ok()?)));
-    let (remover, removed) = (ui.clone(), of.exercises.clone());
-    let onclick = move |_| assignment::change(&remover, |all| all.retain(|other| other.exercises != removed));
+    let onclick = ui.on(CourseIntent::Remove(of.exercises.clone()));
     Some(html! {
         <section class="card assignment">
             <div class="learn-section">

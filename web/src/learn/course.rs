@@ -13,7 +13,7 @@ use crate::ui::{Icon, Ui, icon};
 
 /// Renders the button that returns to the running lesson, or else starts the `next` one.
 fn continue_button(ui: &Ui, next: &Lesson, label: &str, size: Option<&'static str>) -> Html {
-    let (view, launch) = (ui.view.clone(), Launch::Lesson(next.id.clone()));
+    let (view, launch) = (ui.dispatcher.clone(), Launch::Lesson(next.id.clone()));
     let onclick = move |_| view.dispatch(ViewAction::Launch(Some(launch.clone())));
     let class = classes!("button", size, (!ui.in_lesson()).then_some("primary"));
     html! { <button {class} data-do="next-lesson" {onclick}>{ label }</button> }
@@ -21,7 +21,7 @@ fn continue_button(ui: &Ui, next: &Lesson, label: &str, size: Option<&'static st
 
 /// Renders the button that leaves Learn for the running lesson.
 pub fn back_button(ui: &Ui) -> Option<Html> {
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     let onclick = move |_| view.dispatch(ViewAction::Learn(None));
     ui.in_lesson().then(|| {
         html! {

@@ -12,9 +12,9 @@ use i18n::{T, msg, terms};
 use protocol::lesson::Track;
 use yew::prelude::*;
 
-use crate::actions::upload;
 use crate::components::learn_link;
 use crate::components::search_field::search_field;
+use crate::components::upload;
 use crate::dom;
 use crate::host::learn::use_catalog;
 use crate::state::Ptr;
@@ -124,7 +124,7 @@ fn index(props @ Props { ui, page, query, course, .. }: &Props, catalog: &Ptr<Ca
 
 /// Renders one of three lists: the other lessons, the incidents or the answers.
 fn deeper(Props { ui, page, course, .. }: &Props, catalog: &Catalog) -> Html {
-    let (t, view) = (ui.t, ui.view.clone());
+    let (t, view) = (ui.t, ui.dispatcher.clone());
     let lessons = |are_incidents: bool| {
         let is_listed = |l: &&Lesson| !l.is_essential && (l.track == Track::Incidents.id()) == are_incidents;
         let listed = catalog.lessons.iter().filter(is_listed);

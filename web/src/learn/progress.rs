@@ -1,11 +1,13 @@
 //! Saves, imports and deletes the learner's progress.
 
 use i18n::{msg, say};
+use protocol::worker::Request;
 use yew::prelude::*;
 
-use crate::actions::{lesson, upload};
+use crate::components::upload;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::Course;
+use crate::state::page::CourseIntent;
 use crate::ui::Ui;
 
 /// Renders the last section of Learn.
@@ -24,7 +26,7 @@ pub fn section(ui: &Ui, course: &Course) -> Html {
                     >
                         <button
                             class="button small"
-                            onclick={move |_| lesson::export_progress(&learner)}
+                            onclick={ui.on(Request::ExportProgress { learner })}
                             data-do="progress"
                         >
                             { t.s(msg::LESSON_EXPORT) }
@@ -69,7 +71,7 @@ fn start_over(props: &StartOverProps) -> Html {
     let (toggle, done) = (confirming.clone(), confirming.clone());
     let confirm = move |_| {
         done.set(false);
-        lesson::start_over(&ui);
+        ui.dispatch(CourseIntent::StartOver);
     };
     html! {
         <div class="card pad">

@@ -1,17 +1,15 @@
-//! The bar above the cluster of an answer. It also opens and outlines the evidence, and offers the repair of a failure.
+//! The bar above the cluster of an answer. It also outlines the evidence, and offers the repair of a failure.
 
 use i18n::msg;
 use protocol::ViewKind;
 use protocol::lesson::Mark;
+use protocol::worker::Request;
 use yew::prelude::*;
 
-use crate::actions::{cluster, lesson};
 use crate::components::learn_link;
 use crate::dom;
 use crate::evidence::use_outline;
-use crate::host::{self, learn::use_catalog, messages::Request};
-use crate::state::components::lesson::step;
-use crate::state::frame::{FrameAction, Tab};
+use crate::host::{self, learn::use_catalog};
 use crate::state::session::AnswerScenario;
 use crate::state::view::{View, ViewAction};
 use crate::store::Handle;
@@ -28,23 +26,8 @@ pub struct Props {
 
 #[component(ScenarioBar)]
 pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
-    let (t, opener) = (ui.t, ui.clone());
+    let t = ui.t;
     let catalog = use_catalog(t.0, true);
-    let is_edited = view.editor.doc.edited;
-    use_effect_with((scenario.evidence.clone(), *cluster), move |(evidence, _)| {
-        let Some(evidence) = evidence else { return };
-        let mut view = evidence.view.clone();
-        view.view.get_or_insert(ViewKind::Overview);
-        // The file comes first, so that the view decides whether the editor is in front. Unsaved text stays there.
-        let file = std::mem::take(&mut view.open);
-        if !file.is_empty() && !is_edited {
-            opener.view.dispatch(ViewAction::Opening(Some(file)));
-        }
-        lesson::open_view(&opener, &view, evidence.selections.clone());
-        let tab = step::tab_of(evidence);
-        opener.frame(FrameAction::Select(tab.unwrap_or(Tab::Terminal(1))));
-        opener.frame(FrameAction::Drawer(tab.is_some()));
-    });
     let is_on_screen = |evidence: &protocol::lesson::Evidence| {
         matches!(evidence.mark, Some(Mark::Output { .. })) || evidence.view.view == Some(view.view_kind)
     };
@@ -58,11 +41,15 @@ pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
     });
     let repaired = use_state(|| None);
     let start = |text: Option<String>, is_repair: bool| {
-        let (id, repaired) = (scenario.answer.clone(), repaired.setter());
+        let (ui, id, repaired) = (ui.clone(), scenario.answer.clone(), repaired.setter());
         text.map(|text| {
             move |_| {
                 repaired.set(is_repair.then(|| id.clone()));
-                host::post(Request::StartScenario { answer: &id, text: &text, keep_edited: false });
+                ui.dispatch(Request::StartScenario {
+                    answer: id.clone(),
+                    text: text.clone(),
+                    keep_edited: false,
+                });
                 dom::focus(".scenario-bar");
             }
         })
@@ -71,11 +58,11 @@ pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
         start(catalog.as_ref().and_then(|catalog| catalog.scenario(&scenario.answer).cloned()), false);
     let is_repaired = repaired.as_ref() == Some(&scenario.answer);
     let repair = start(answer.filter(|_| !is_repaired).and_then(|answer| answer.repair.clone()), true);
-    let dispatcher = ui.view.clone();
+    let dispatcher = ui.dispatcher.clone();
     let leave = move |_| {
         // The view was chosen for the answer's evidence.
         dispatcher.dispatch(ViewAction::Show(ViewKind::Overview));
-        cluster::leave_guest();
+        dispatcher.dispatch(Request::LeaveGuest);
     };
     html! {
         <nav class="notice left scenario-bar" tabindex="-1" aria-label={t.s(msg::SEARCH_ANSWER)}>

@@ -16,40 +16,31 @@ use i18n::{Msg, msg};
 use protocol::worker::ClusterKind;
 use yew::prelude::*;
 
-use self::editor::demonstration::RecordingBar;
 use self::results::ClassResults;
 use self::scripts::Scripts;
-use crate::host::files;
+use crate::state::Ptr;
 use crate::state::session::Session;
 use crate::state::teach::TeachTab;
-use crate::state::teach::results::{Action, Results};
-use crate::state::teach::stage::Stage;
+use crate::state::teach::results::Results;
 use crate::state::view::{View, ViewAction};
-use crate::store::Store;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    /// `None` hides the tools. The component stays mounted, so that the results outlast a replay.
+    /// `None` hides the tools.
     pub tab: Option<TeachTab>,
+    pub results: Ptr<Results>,
     pub narrow: bool,
 }
 
 #[component(Teach)]
 pub fn teach(props: &Props) -> Html {
-    let results = use_reducer(Store::<Results>::default);
-    let (is_loaded, dispatcher) = (use_mut_ref(|| false), results.dispatcher());
-    use_effect_with(props.tab, move |tab| {
-        if *tab == Some(TeachTab::Results) && !is_loaded.replace(true) {
-            files::load_class(move |files| dispatcher.dispatch(Action::Add(files)));
-        }
-    });
     let Some(tab) = props.tab.filter(|tab| *tab != TeachTab::Editor) else { return Html::default() };
     html! {
         <main class="teach" id="region-main" tabindex="-1" aria-label={props.ui.t.s(msg::TEACH_TITLE)}>
             if tab == TeachTab::Results {
-                <ClassResults ui={props.ui.clone()} {results} narrow={props.narrow}>
+                <ClassResults ui={props.ui.clone()} results={props.results.clone()} narrow={props.narrow}>
                     { tabs(&props.ui, tab) }
                 </ClassResults>
             } else {
@@ -62,7 +53,7 @@ pub fn teach(props: &Props) -> Html {
 
 fn tabs(ui: &Ui, current: TeachTab) -> Html {
     let button = |tab: TeachTab| {
-        let view = ui.view.clone();
+        let view = ui.dispatcher.clone();
         html! {
             <button
                 data-teach={tab.id()}
@@ -84,10 +75,8 @@ fn tabs(ui: &Ui, current: TeachTab) -> Html {
 pub fn bar(ui: &Ui, session: &Session, view: &View) -> Html {
     match (session.kind, &view.replaying) {
         (ClusterKind::Replay, Some(replaying)) => replay::bar(ui, session, replaying),
-        _ if view.cluster.records_steps => {
-            html! { <RecordingBar ui={ui.clone()} stage={Stage::of(view, &session.path)} /> }
-        }
-        (ClusterKind::Preview, _) if view.teach.is_none() => editor::preview::bar(ui),
+        _ if view.cluster.records_steps => editor::demonstration::bar(ui, &session.teach.editor),
+        (ClusterKind::Preview, _) if view.teach.is_none() => editor::preview::bar(ui, &session.teach.editor),
         _ if view.frame.presenting && session.on_script().is_some() => Html::default(),
         _ => session.slides.show.iter().map(|show| slide::bar(ui, show, view.frame.presenting)).collect(),
     }

@@ -3,14 +3,12 @@
 use i18n::{Msg, msg};
 use protocol::scenario::{Example, RaftScenario, ScenarioId};
 use protocol::slides::Script;
-use protocol::teach::exercise_id;
 use yew::prelude::*;
 
-use crate::actions::{lesson, present};
 use crate::host::learn::use_catalog;
 use crate::state::learn::catalog::{Answer, Catalog, Lesson};
+use crate::state::page::SlideIntent;
 use crate::state::teach::TeachTab;
-use crate::state::teach::slides::Origin;
 use crate::state::view::ViewAction;
 use crate::state::views::overview::example;
 use crate::ui::{Icon, Ui, icon};
@@ -22,23 +20,11 @@ pub struct Props {
 
 #[component(Scripts)]
 pub fn scripts(Props { ui }: &Props) -> Html {
-    let (t, catalog, starter) = (ui.t, use_catalog(ui.t.0, true), ui.clone());
-    let start =
-        Callback::from(move |script| present::start(&starter, script, Origin::Teach(TeachTab::Present)));
+    let (t, catalog) = (ui.t, use_catalog(ui.t.0, true));
     let link = |id: &str, label: &str, onclick: Callback<MouseEvent>| {
         html! { <button data-present={id.to_owned()} {onclick}>{ label }</button> }
     };
-    let exercise = |id: &String| {
-        let (id, start) = (id.clone(), start.clone());
-        Callback::from(move |_| {
-            let (id, start) = (id.clone(), start.clone());
-            lesson::load(move |all| {
-                all.into_iter()
-                    .filter(|text| exercise_id(text) == Some(&id))
-                    .for_each(|text| start.emit(Script::Exercise(text)))
-            });
-        })
-    };
+    let exercise = |id: &String| ui.on(SlideIntent::StartLesson(id.clone()));
     let lesson = |Lesson { id, summary, challenge, .. }: &Lesson| {
         html! {
             <li>
@@ -60,7 +46,7 @@ pub fn scripts(Props { ui }: &Props) -> Html {
         catalog.lessons.iter().filter(|each| each.is_essential == is_essential).map(lesson).collect()
     };
     let item = |id: String, label: &str, script: Script| {
-        html! { <li>{ link(&id, label, start.reform(move |_| script.clone())) }</li> }
+        html! { <li>{ link(&id, label, ui.on(SlideIntent::Start(script, TeachTab::Present))) }</li> }
     };
     let scenario = |name: String, id, title: Msg, text: &str| {
         item(name, t.s(title), Script::Scenario { id, title: t.s(title).into(), text: text.into() })
@@ -86,7 +72,7 @@ pub fn scripts(Props { ui }: &Props) -> Html {
     let section = |title, picture, items: Html| {
         html! { <section class="card"><h2>{ icon(picture) }{ t.s(title) }</h2><ul>{ items }</ul></section> }
     };
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     html! {
         <div class="scripts scroll fill">
             <p>

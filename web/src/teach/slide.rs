@@ -8,13 +8,13 @@ use protocol::slides::{Caption, Emphasis, Exhibit, Failure, Placement, Slide, So
 use protocol::teach::table::letter;
 use yew::prelude::*;
 
-use crate::actions::present;
 use crate::components::lesson::text::{plain, words};
 use crate::components::presenter::{keys, place};
 use crate::evidence::use_outline;
 use crate::state::components::glossary::part_class;
 use crate::state::frame::FrameAction;
-use crate::state::teach::slides::{Motion, Show, SlideAction};
+use crate::state::page::SlideIntent;
+use crate::state::teach::slides::{Motion, Show};
 use crate::state::view::View;
 use crate::store::Handle;
 use crate::ui::Ui;
@@ -197,11 +197,9 @@ pub fn preparing(t: T) -> Html {
 
 /// Renders the bar that leads back to the script, or ends the presentation.
 pub fn bar(ui: &Ui, show: &Show, is_presenting: bool) -> Html {
-    let (t, resumer, ender, origin) = (ui.t, ui.clone(), ui.clone(), show.origin.clone());
-    let resume = move |_| match is_presenting {
-        true => present::press(&resumer, SlideAction::Forward),
-        false => resumer.frame(FrameAction::Present(true)),
-    };
+    let t = ui.t;
+    let resume =
+        if is_presenting { ui.on(SlideIntent::Forward) } else { ui.on_frame(FrameAction::Present(true)) };
     html! {
         <div class="notice left" data-cell="off-script">
             <span class="spacer" role="status">
@@ -212,11 +210,7 @@ pub fn bar(ui: &Ui, show: &Show, is_presenting: bool) -> Html {
                 { t.s(if is_presenting { msg::PRESENT_RESUME_KEY } else { msg::PRESENT_RESUME }) }
             </button>
             if !is_presenting {
-                <button
-                    class="button small"
-                    data-do="end-presentation"
-                    onclick={move |_| present::end(&ender, &origin)}
-                >
+                <button class="button small" data-do="end-presentation" onclick={ui.on(SlideIntent::End)}>
                     { t.s(msg::PRESENT_FINISH) }
                 </button>
             }

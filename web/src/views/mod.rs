@@ -33,7 +33,7 @@ use self::watch_cache::CacheView;
 use crate::components::inspector::{Inspector, absent};
 use crate::components::size::Size;
 use crate::components::snapshot::{CensusView, DifferencesView};
-use crate::query::QueryState;
+use crate::effects::query::QueryState;
 use crate::state::Ptr;
 use crate::state::following::command::Followed;
 use crate::state::inspected::Inspected;
@@ -52,7 +52,7 @@ pub fn main(
     inspected: &Inspected,
     size: Size,
 ) -> Html {
-    let (ui, table, paused) = (ui.clone(), view.presentation().table, !session.in_real_time());
+    let (ui, table) = (ui.clone(), view.presentation().table);
     let file = view.shown_file().is_some();
     // The key discards a view's local state with its cluster. Input made while the first one loads is kept.
     let cluster = session.cluster_number.max(1);
@@ -96,10 +96,9 @@ pub fn main(
                 stepper: view.stepper.clone(),
                 live,
                 paused: session.paused(),
-                speed: view.cluster.speed,
             };
             let holds = if session.in_first_hour() { Vec::new() } else { session.now.holds.clone() };
-            html! { <Overview {scene} {holds} is_stopped={paused} {size} /> }
+            html! { <Overview {scene} {holds} is_stopped={!session.in_real_time()} {size} /> }
         }
         ViewKind::Changes => html! {
             <ChangesView
@@ -110,7 +109,6 @@ pub fn main(
                 cluster={session.cluster.clone()}
                 has_api_server={session.has_api_server()}
                 {table}
-                {paused}
             />
         },
         ViewKind::Bytes => html! {
@@ -131,8 +129,6 @@ pub fn main(
                 path={session.path.clone()}
                 span={view.bytes.span}
                 read_only={file}
-                {paused}
-                stride={view.stepper.stride}
             />
         },
         ViewKind::Keys => html! {
@@ -144,7 +140,6 @@ pub fn main(
                 value={inspected.value.found()}
                 file={file.then(|| snapshot.clone())}
                 {table}
-                {paused}
                 {size}
             />
         },
@@ -162,7 +157,6 @@ pub fn main(
                 write={user_write(&session.path)}
                 {size}
                 {table}
-                {paused}
             />
         },
         ViewKind::Encryption => {
@@ -172,7 +166,6 @@ pub fn main(
                     cluster={session.cluster.clone()}
                     selection={view.cluster.encryption.clone()}
                     written={Followed::of(session, view).written}
-                    {paused}
                 />
             }
         }
@@ -184,7 +177,6 @@ pub fn main(
                 cluster={session.cluster.clone()}
                 selection={view.cluster.storage.clone()}
                 epoch={session.timeline.epoch}
-                {paused}
             />
         },
         ViewKind::Metrics => html! {

@@ -7,7 +7,7 @@
 //! | The same, in a step about a request's phases | That request | [`lesson_request`] |
 //! | A command under "Step commands" | Its request, paused at the start | [`protocol::Run::StepCommand`] |
 //! | A button that steps through a command | The same | [`awaited`] |
-//! | Dragging *Rewind* | The newest command at that moment | [`crate::session::SessionAction::ShowMoment`] |
+//! | Dragging *Rewind* | The newest command at that moment | [`crate::page::SteppingIntent::ShowMoment`] |
 //! | A breakpoint | The request that reached it | [`breakpoint`] |
 //! | Selecting an API server | The user's latest request to it | [`for_server`] |
 //!

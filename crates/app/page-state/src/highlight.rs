@@ -91,8 +91,6 @@ pub enum HighlightAction {
     Lesson(Vec<Selection>),
     /// This value is shown. If it is of another kind than the last and lacks the pinned field, that is unpinned.
     Inspect(Ptr<Value>),
-    /// Another cluster has started.
-    NewCluster,
 }
 
 impl Highlight {
@@ -130,7 +128,6 @@ impl Highlight {
                     ..(*self).clone()
                 }
             }
-            HighlightAction::NewCluster => Highlight::default(),
         };
         if next == *self { self } else { next.into() }
     }
@@ -158,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pin_ends_with_its_cluster_or_at_a_kind_without_the_field() {
+    fn a_pin_ends_at_a_kind_without_the_field() {
         let inspect = |kind: &str, path: &str| {
             let fields = vec![Field { value: kind.into(), ..leaf("kind".into()) }, leaf(path.into())];
             HighlightAction::Inspect(Ptr::new(Value { fields, ..Value::default() }))
@@ -168,7 +165,7 @@ mod tests {
             secret.clone().reduce(HighlightAction::Pin(Some("data".into()))).reduce(action).pinned.is_some()
         };
         assert!(stays(inspect("Secret", "type")) && stays(inspect("ConfigMap", "data.color")));
-        assert!(!stays(inspect("Pod", "spec")) && !stays(HighlightAction::NewCluster));
+        assert!(!stays(inspect("Pod", "spec")));
     }
 
     #[test]

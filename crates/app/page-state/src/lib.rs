@@ -1,10 +1,10 @@
 //! The page's state, and the function that changes it. Nothing here uses Yew, the browser or the engine.
 //!
 //! [`session`] is what the worker has reported, [`view`] what is open and selected, and [`highlight`] the highlighted
-//! field. [`page`] owns the first two, and turns each message into a new state and effects. [`query`] gets each
+//! field. [`page`] owns all three, and turns each message into a new state and effects. [`query`] gets each
 //! view its data.
 //!
-//! Only the few query results that actions need in every view are part of the session. Any other belongs to the
+//! Only the few query results that decisions depend on are part of the session. Any other belongs to the
 //! component that subscribed to it.
 //!
 //! # What belongs here

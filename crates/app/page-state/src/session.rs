@@ -16,7 +16,7 @@ use protocol::query::{Cluster, Held, Now, Path, ShownCommand};
 use protocol::scenario::Turn;
 use protocol::socket::RelayInfo;
 use protocol::view::Focus;
-use protocol::worker::{Cause, ClusterKind, NoticeKind, Ownership, Saving, Start, Unresponsive, UserAction};
+use protocol::worker::{Cause, ClusterKind, Message, NoticeKind, Ownership, Saving, Start, UserAction};
 use protocol::{Command, Diagnostic, Event, Input, Mode, RunId, RunProgress, TermId, TraceId};
 
 use crate::Ptr;
@@ -25,8 +25,8 @@ use crate::components::notice::{Notices, Topic};
 use crate::session::cluster_changes::ClusterChanges;
 use crate::session::terminals::{EditRequest, Terminals};
 pub use crate::share::Share;
+use crate::teach::Teach;
 use crate::teach::slides::{Show, SlideAction, Slides};
-use crate::views::raft::faults::Action;
 
 /// What the page is waiting for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -106,6 +106,19 @@ pub struct Timeline {
     pub actions: Rc<[(u64, Input)]>,
 }
 
+impl Timeline {
+    fn set_actions(&mut self, list: &[UserAction]) {
+        let decode = |action: &UserAction| match protocol::decode(&action.command) {
+            Ok(Command::Input(input)) => Some((action.event, input)),
+            _ => None,
+        };
+        let earlier = mem::replace(&mut self.actions, list.iter().filter_map(decode).collect());
+        // After another action, "your last action" would mean that one.
+        let end = |actions: &[(u64, Input)]| (actions.last().map(|last| last.0), actions.len());
+        self.fork.take_if(|fork| fork.undone && end(&self.actions) > end(&earlier));
+    }
+}
+
 /// The request that the page follows.
 #[derive(Clone, Debug, Default)]
 pub struct Following {
@@ -175,6 +188,8 @@ pub struct Session {
     pub course: Course,
     /// The presentation that is being given.
     pub slides: Slides,
+    /// The class's results and the exercise editor.
+    pub teach: Teach,
     /// The current activity.
     pub now: Ptr<Now>,
     /// The members, links and processes.
@@ -220,42 +235,18 @@ pub struct Response {
 pub enum SessionAction {
     /// The engine has responded.
     Response(Response),
-    /// The engine's download has reached this percentage.
-    DownloadProgress(u8),
-    /// The download failed with this error.
-    DownloadFailed(String),
-    /// Enters [`Lifecycle::Reopening`].
-    Reopening,
-    /// Enters [`Lifecycle::Switching`].
-    Switching,
-    /// The worker has been replaced, and is about to start a cluster.
-    Restarting,
-    /// Sets [`Notices::unresponsive`].
-    Unresponsive(Option<Unresponsive>),
+    /// The worker has sent another message.
+    Worker(Message),
     /// Enters [`Lifecycle::Rewinding`].
     Rewinding(Option<u64>),
-    /// The user moves the cluster to an event that has run.
-    Rewind(u64),
-    /// Like [`SessionAction::Rewind`], and the views then show the command that was the newest at that event.
-    ShowMoment(u64),
-    /// The user goes to the playground, which ends a lesson.
-    OpenPlayground,
-    /// The user injects a fault into the member with this name, or repairs it.
-    Member(String, Action),
-    /// Real programs can no longer reach the cluster.
-    Disconnected,
-    /// The cluster was saved, or has just been loaded, at this revision.
-    Saved(u64),
-    /// Records an abandoned branch, or closes its notice.
-    Forked(Option<Fork>),
-    /// Sets [`Timeline::actions`].
-    Actions(Vec<UserAction>),
+    /// Closes the notice about an abandoned branch.
+    DismissFork,
     /// A request for a link has completed.
     Shared(Share),
     /// Closes its outcome.
     DismissShare,
-    /// Sets [`Persistence::ownership`].
-    Ownership(Ownership),
+    /// Closes the notice about a cluster that does not respond.
+    DismissUnresponsive,
     /// Shows a notice with an untranslated detail.
     Notify(Topic, String),
     /// Closes a notice.
@@ -483,6 +474,7 @@ impl Session {
             notices: Notices { list: mem::take(&mut self.notices.list), ..Notices::default() },
             persistence: Persistence { ownership: self.persistence.ownership, ..Persistence::default() },
             course: mem::take(&mut self.course),
+            teach: self.teach.clone(),
             ..Session::default()
         }
     }
@@ -494,6 +486,7 @@ impl Session {
         if cause != Cause::Update {
             self.timeline.epoch += 1;
             self.turn = None;
+            self.terminals.entered.clear();
             if progress.event != self.progress.event {
                 self.changes.rewind();
             }
@@ -514,7 +507,10 @@ impl Session {
     /// Applies something that has just happened, or that was replayed and has happened at an earlier event.
     fn handle(&mut self, event: Event, replayed_at: Option<u64>) {
         match event {
-            Event::Prompt { term, .. } => _ = self.terminals.running.remove(&term),
+            Event::Prompt { term, .. } => {
+                self.terminals.running.remove(&term);
+                self.terminals.entered.remove(&term);
+            }
             Event::Busy { term, command } => {
                 if replayed_at.is_none() {
                     self.following.linked = None;
@@ -559,67 +555,84 @@ impl Session {
         }
     }
 
+    fn receive(&mut self, message: Message) {
+        match message {
+            Message::DownloadProgress { percent } => self.download = EngineDownload { percent, error: None },
+            Message::DownloadFailed { error } => self.download.error = Some(error),
+            Message::Reopening => self.lifecycle = Lifecycle::Reopening,
+            Message::Switching => {
+                self.notices.dismiss(Topic::Worker(NoticeKind::Rejected));
+                self.notices.fault_failure = None;
+                if self.has_cluster() {
+                    self.lifecycle = Lifecycle::Switching;
+                }
+            }
+            Message::Restarting => {
+                (self.lifecycle, self.slides.starting) = (Lifecycle::Reopening, None);
+                self.restarts += 1;
+                self.notices.worker_replaced();
+            }
+            Message::Unresponsive { cluster } => self.notices.unresponsive = cluster,
+            Message::Disconnected => self.relay = None,
+            Message::Saved { revision } | Message::Loaded { revision } => {
+                self.persistence.saved_revision = Some(revision)
+            }
+            Message::Forked { end, first_line } => {
+                (self.timeline.fork, self.timeline.undone) =
+                    (Some(Fork { end, first_line, undone: false }), None)
+            }
+            Message::Undone { end, line } => {
+                self.timeline.fork = Some(Fork { end, first_line: line, undone: true });
+                self.timeline.undone = self.last_action().cloned();
+            }
+            Message::Actions { list } => self.timeline.set_actions(&list),
+            Message::Arrived => self.slides.apply(SlideAction::Arrived, &self.progress),
+            Message::Ownership { state } if state == self.persistence.ownership => {}
+            Message::Ownership { state } => {
+                self.persistence.ownership = state;
+                self.notices.ownership_changed(state);
+            }
+            Message::Resolved { kind } => self.notices.dismiss(Topic::Worker(kind)),
+            Message::ShareUnavailable => self.persistence.share = Some(Share::Unavailable),
+            Message::Progress { lessons, finished, running } => {
+                self.course.apply(CourseAction::Progress { lessons, finished, running })
+            }
+            Message::ProgressImported { count } => {
+                self.notices.dismiss(Topic::Worker(NoticeKind::ProgressUnreadable));
+                self.course.imported = Some(count);
+            }
+            Message::Notice { kind, detail } => self.notify(Topic::Worker(kind), detail),
+            // The page handles these itself.
+            Message::Response(_)
+            | Message::File { .. }
+            | Message::ShareLink { .. }
+            | Message::ShareLesson { .. } => {}
+        }
+    }
+
+    fn notify(&mut self, topic: Topic, detail: String) {
+        // A switch or rewind that fails ends with a notice.
+        if self.has_cluster() {
+            self.lifecycle = Lifecycle::Ready;
+        }
+        let is_refusal = matches!(topic, Topic::Worker(NoticeKind::Rejected | NoticeKind::GuestOutOfMemory));
+        self.slides.starting.take_if(|_| is_refusal);
+        self.notices.push(topic, detail);
+    }
+
     /// Returns the state after an action.
     pub(crate) fn reduce(self: Rc<Self>, action: SessionAction) -> Rc<Self> {
         let mut s = (*self).clone();
         match action {
             SessionAction::Response(response) => s.respond(response),
-            SessionAction::DownloadProgress(percent) => s.download = EngineDownload { percent, error: None },
-            SessionAction::DownloadFailed(error) => s.download.error = Some(error),
-            SessionAction::Reopening => s.lifecycle = Lifecycle::Reopening,
-            SessionAction::Switching => {
-                s.notices.dismiss(Topic::Worker(NoticeKind::Rejected));
-                s.notices.fault_failure = None;
-                if s.has_cluster() {
-                    s.lifecycle = Lifecycle::Switching;
-                }
-            }
-            SessionAction::Restarting => {
-                (s.lifecycle, s.restarts, s.slides.starting) = (Lifecycle::Reopening, s.restarts + 1, None);
-                s.notices.worker_replaced();
-            }
-            SessionAction::Unresponsive(cluster) => s.notices.unresponsive = cluster,
+            SessionAction::Worker(message) => s.receive(message),
             SessionAction::Rewinding(to) if s.is_usable() => s.lifecycle = Lifecycle::Rewinding { to },
-            SessionAction::Member(..)
-            | SessionAction::Rewinding(_)
-            | SessionAction::Rewind(_)
-            | SessionAction::ShowMoment(_)
-            | SessionAction::OpenPlayground => {}
-            SessionAction::Disconnected => s.relay = None,
-            SessionAction::Saved(revision) => s.persistence.saved_revision = Some(revision),
-            SessionAction::Forked(fork) => {
-                let is_undo = fork.as_ref().is_some_and(|fork| fork.undone);
-                (s.timeline.fork, s.timeline.undone) = (fork, s.last_action().filter(|_| is_undo).cloned());
-            }
-            SessionAction::Actions(list) => {
-                let decode = |action: &UserAction| match protocol::decode(&action.command) {
-                    Ok(Command::Input(input)) => Some((action.event, input)),
-                    _ => None,
-                };
-                s.timeline.actions = list.iter().filter_map(decode).collect();
-                // After another action, "your last action" would mean that one.
-                let end =
-                    |s: &Session| (s.timeline.actions.last().map(|last| last.0), s.timeline.actions.len());
-                let has_grown = end(&s) > end(&self);
-                s.timeline.fork.take_if(|fork| fork.undone && has_grown);
-            }
+            SessionAction::Rewinding(_) => {}
+            SessionAction::DismissFork => (s.timeline.fork, s.timeline.undone) = (None, None),
             SessionAction::Shared(share) => s.persistence.share = Some(share),
             SessionAction::DismissShare => s.persistence.share = None,
-            SessionAction::Ownership(state) if state == s.persistence.ownership => {}
-            SessionAction::Ownership(state) => {
-                s.persistence.ownership = state;
-                s.notices.ownership_changed(state);
-            }
-            SessionAction::Notify(topic, detail) => {
-                // A switch or rewind that fails ends with a notice.
-                if s.has_cluster() {
-                    s.lifecycle = Lifecycle::Ready;
-                }
-                s.slides.starting.take_if(|_| {
-                    matches!(topic, Topic::Worker(NoticeKind::Rejected | NoticeKind::GuestOutOfMemory))
-                });
-                s.notices.push(topic, detail);
-            }
+            SessionAction::DismissUnresponsive => s.notices.unresponsive = None,
+            SessionAction::Notify(topic, detail) => s.notify(topic, detail),
             SessionAction::Dismiss(topic) => s.notices.dismiss(topic),
             SessionAction::DismissNotModelled => s.notices.not_modelled_dismissed = true,
             SessionAction::DismissFailure => s.notices.fault_failure = None,

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::Lang;
 use protocol::ViewKind;
 use protocol::lesson::{self, BytesTab, SelectionKind, ViewSelection};
 use protocol::scenario::{ScenarioId, State};
@@ -35,9 +36,35 @@ use crate::views::sizing::{Sizing, SizingAction};
 use crate::views::storage::{StorageAction, StorageSelection};
 use crate::views::watch_cache::{CacheAction, CacheSelection};
 
+/// What the page knows of the browser, and of the user's settings.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Environment {
+    /// The page's language.
+    pub lang: Lang,
+    /// The window's width and height, in px.
+    pub window: (i32, i32),
+    /// Whether the page is embedded in another site.
+    pub is_embedded: bool,
+    /// Whether other people can open a link to this page. The single file offers files instead.
+    pub has_links: bool,
+}
+
+impl Environment {
+    /// Returns the language as the engine names it.
+    pub fn lesson_lang(&self) -> lesson::Lang {
+        match self.lang {
+            Lang::En => lesson::Lang::En,
+            Lang::Ko => lesson::Lang::Ko,
+            Lang::Ja => lesson::Lang::Ja,
+        }
+    }
+}
+
 /// Everything that the user has opened or selected. Except for [`View::cluster`], it outlasts a cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
+    /// The browser and the language.
+    pub environment: Environment,
     /// The current view.
     pub view_kind: ViewKind,
     /// What ends with the running cluster.
@@ -109,6 +136,8 @@ pub struct ClusterView {
     pub records_steps: bool,
     /// Whether it is recording anything, for which the author needs every tool.
     pub is_recording: bool,
+    /// How often the learner has asked to see a step's view again.
+    pub step_showings: u32,
 }
 
 impl Default for ClusterView {
@@ -131,12 +160,17 @@ impl Default for ClusterView {
             picked: None,
             records_steps: false,
             is_recording: false,
+            step_showings: 0,
         }
     }
 }
 
 /// A change to the [`View`].
 pub enum ViewAction {
+    /// The user has chosen a language.
+    Lang(Lang),
+    /// The window has this size.
+    Resize((i32, i32)),
     /// Switches to a view.
     Show(ViewKind),
     /// Shows the current view as tables or as drawings.
@@ -234,6 +268,7 @@ impl View {
     /// Returns the initial state, with a file open in the editor.
     pub fn new(path: &str, text: &str) -> View {
         View {
+            environment: Environment::default(),
             view_kind: ViewKind::default(),
             cluster: ClusterView::default(),
             panel: None,
@@ -332,6 +367,8 @@ impl View {
         v.cluster.picked = v.pick(&action).map(Ptr::new).or(v.cluster.picked);
         v.learn.take_if(|_| action.leaves_learn());
         match action {
+            ViewAction::Lang(lang) => v.environment.lang = lang,
+            ViewAction::Resize(size) => v.environment.window = size,
             ViewAction::Show(kind) => {
                 v.show(kind);
                 let nothing_selected = v.cluster.keys.key.is_none() && v.cluster.snapshot.file().is_none();

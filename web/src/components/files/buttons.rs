@@ -3,7 +3,7 @@
 use i18n::msg;
 use yew::prelude::*;
 
-use crate::actions::{apply, edit};
+use crate::state::page::CommandIntent;
 use crate::state::view::{Doc, Panel, ViewAction};
 use crate::ui::{Icon, Ui, icon};
 
@@ -12,20 +12,15 @@ pub struct Props {
     pub ui: Ui,
     pub doc: Doc,
     pub ready: bool,
-    pub paused: bool,
 }
 
 /// Shows nothing for a document that a command is waiting for, which has its own buttons.
 #[component(FileButtons)]
-pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
+pub fn file_buttons(Props { ui, doc, ready }: &Props) -> Html {
     if doc.effect.is_some() {
         return Html::default();
     }
-    let (t, paused) = (ui.t, *paused);
-    let on = |action: fn(&Ui, &Doc, bool)| {
-        let (ui, doc) = (ui.clone(), doc.clone());
-        move |_| action(&ui, &doc, paused)
-    };
+    let t = ui.t;
     html! {
         <div class="file-buttons">
             if doc.edited || doc.is_configuration() {
@@ -33,13 +28,18 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
                     class={if doc.is_configuration() { "button small" } else { "button quiet small" }}
                     data-do="save"
                     title={t.s(msg::EDITOR_HINT)}
-                    onclick={on(|ui, doc, _| edit::save(ui, doc))}
+                    onclick={ui.on(CommandIntent::Save)}
                 >
                     { t.s(msg::EDITOR_SAVE) }
                 </button>
             }
             if !doc.is_configuration() {
-                <button class="button small" data-do="apply" disabled={!ready} onclick={on(apply::apply)}>
+                <button
+                    class="button small"
+                    data-do="apply"
+                    disabled={!ready}
+                    onclick={ui.on(CommandIntent::Apply(false))}
+                >
                     { t.s(if doc.is_script() { msg::EDITOR_RUN } else { msg::EDITOR_APPLY }) }
                 </button>
             }
@@ -49,7 +49,7 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
 
 /// Renders the button that opens the list of files.
 pub fn files_button(ui: &Ui) -> Html {
-    let (label, view) = (ui.t.s(msg::PANEL_FILES), ui.view.clone());
+    let (label, view) = (ui.t.s(msg::PANEL_FILES), ui.dispatcher.clone());
     html! {
         <button
             class="button quiet small"

@@ -5,12 +5,13 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::name_form::NameForm;
-use crate::actions::files;
-use crate::query::{QueryState, use_query};
+use crate::effects::query::{QueryState, use_query};
+use crate::state::components::files::FilesAction;
 use crate::state::components::files::rules::{
     HOME, OpenError, Taken, check_name, file_name, join, unused_name,
 };
 use crate::state::components::files::{Download, Prompt};
+use crate::state::page::FileIntent;
 use crate::state::view::View;
 use crate::store::Handle;
 use crate::ui::Ui;
@@ -33,7 +34,7 @@ pub fn file_dialog(Props { ui, view }: &Props) -> Html {
     let download = if file == QueryState::Loading { snapshot } else { file };
     use_effect_with(download, {
         let ui = ui.clone();
-        move |file| files::finish_download(&ui, file)
+        move |file| ui.dispatch(FileIntent::FinishDownload(file.clone()))
     });
 
     let folder = view.listed_folder().unwrap_or(HOME);
@@ -55,7 +56,7 @@ pub fn file_dialog(Props { ui, view }: &Props) -> Html {
         let ui = ui.clone();
         move |importable| {
             if let Some((path, text)) = importable {
-                files::create(&ui, path, text);
+                ui.dispatch(FileIntent::Create(path.clone(), text.clone()));
             }
         }
     });
@@ -69,16 +70,19 @@ pub fn file_dialog(Props { ui, view }: &Props) -> Html {
         }
     });
     use_effect_with((view.files.focus.filter(|_| content.is_none()), ui.clone()), |(selector, ui)| {
-        selector.iter().for_each(|selector| files::take_focus(ui, selector))
+        // The dialog must have closed, because that returns the focus to where it was.
+        if let Some(selector) = selector {
+            crate::dom::focus(selector);
+            ui.dispatch(FilesAction::Focus(None));
+        }
     });
-    let ui = ui.clone();
     html! {
         <dialog
             class="file-dialog"
             ref={node}
             aria-labelledby="file-title"
             aria-describedby="file-message"
-            oncancel={move |_| files::close_prompt(&ui)}
+            oncancel={ui.on(FilesAction::Prompt(None))}
         >
             if let Some((title, body)) = content { <h2 id="file-title">{ title }</h2>{ body } }
         </dialog>
@@ -89,15 +93,13 @@ pub fn file_dialog(Props { ui, view }: &Props) -> Html {
 fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) -> Option<(String, Html)> {
     let t = ui.t;
     let named = |key: Msg<vars::Name>, name: &str| say!(t, key, name);
-    let oncancel = {
-        let ui = ui.clone();
-        Callback::from(move |_| files::close_prompt(&ui))
-    };
+    let oncancel = ui.on(FilesAction::Prompt(None));
     let (ui, folder) = (ui.clone(), folder.to_owned());
     Some(match prompt.clone() {
         Prompt::New => {
             let (initial, taken) = (unused_name(taken.as_ref()?), taken?);
-            let onsubmit = move |name: String| files::create(&ui, &join(&folder, &name), "");
+            let onsubmit =
+                move |name: String| ui.dispatch(FileIntent::Create(join(&folder, &name), "".into()));
             (
                 t.s(msg::FILES_NEW_TITLE).into(),
                 html! {
@@ -114,7 +116,8 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             )
         }
         Prompt::Import { name, text } => {
-            let onsubmit = move |name: String| files::create(&ui, &join(&folder, &name), &text);
+            let onsubmit =
+                move |name: String| ui.dispatch(FileIntent::Create(join(&folder, &name), text.clone()));
             let form = html! {
                 <NameForm
                     key={name.clone()}
@@ -129,8 +132,8 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             };
             (named(msg::FILES_OPEN_TITLE, &name), form)
         }
-        Prompt::ContainsKeys { name, confirm } => {
-            let confirm = confirm.clone();
+        Prompt::ContainsKeys { target, upload } => {
+            let (name, onclick) = (upload.name.clone(), ui.on(FileIntent::ConfirmUpload(target, upload)));
             // A modal dialog focuses its first button, which makes Cancel the default.
             let body = html! {
                 <>
@@ -140,9 +143,7 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                     </div>
                     <div class="dialog-buttons">
                         <button class="button" onclick={oncancel}>{ t.s(msg::FILES_CANCEL) }</button>
-                        <button class="button" onclick={move |_| confirm.call(())}>
-                            { t.s(msg::FILES_KEYS_CONFIRM) }
-                        </button>
+                        <button class="button" {onclick}>{ t.s(msg::FILES_KEYS_CONFIRM) }</button>
                     </div>
                 </>
             };
@@ -152,10 +153,8 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             let (initial, mut taken) = (file_name(&path).to_owned(), taken?);
             taken.retain(|taken| taken.name != initial);
             let title = named(msg::FILES_RENAME_LABEL, &initial);
-            let onsubmit = move |name: String| match join(&folder, &name) {
-                to if to == path => files::close_prompt(&ui),
-                to => files::rename(&ui, &path, &to),
-            };
+            let onsubmit =
+                move |name: String| ui.dispatch(FileIntent::Rename(path.clone(), join(&folder, &name)));
             (
                 title,
                 html! {
@@ -178,7 +177,7 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                     <p id="file-message">{ t.s(msg::FILES_DELETE_TEXT) }</p>
                     <div class="dialog-buttons">
                         <button class="button" onclick={oncancel}>{ t.s(msg::FILES_CANCEL) }</button>
-                        <button class="button" onclick={move |_| files::delete(&ui, &path)}>
+                        <button class="button" onclick={ui.on(FileIntent::Delete(path))}>
                             { t.s(msg::FILES_DELETE) }
                         </button>
                     </div>

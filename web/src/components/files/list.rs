@@ -3,11 +3,13 @@
 use protocol::query::{FileEntry, FilesQuery};
 use yew::prelude::*;
 
-use crate::actions::{files, open, upload};
-use crate::query::use_query;
-use crate::state::components::files::Prompt;
+use crate::components::upload;
+use crate::effects::query::use_query;
+use crate::state::components::files::FilesAction;
 use crate::state::components::files::rules::{HOME, abbreviate, file_name, join, parent};
 use crate::state::components::files::upload::Target;
+use crate::state::components::files::{Prompt, samples};
+use crate::state::page::FileIntent;
 use crate::state::view::View;
 use crate::store::Handle;
 use crate::ui::{Icon, Ui, icon};
@@ -22,19 +24,11 @@ pub struct Props {
     pub view: Handle<View>,
 }
 
-impl Props {
-    /// Returns a click handler that acts on a path.
-    fn on(&self, path: &str, action: fn(&Ui, &View, &str)) -> Callback<MouseEvent> {
-        let (ui, view, path) = (self.ui.clone(), self.view.clone(), path.to_owned());
-        Callback::from(move |_| action(&ui, &view, &path))
-    }
-}
-
 #[component(FileList)]
 pub fn file_list(props: &Props) -> Html {
     let (t, folder) = (props.ui.t, &props.view.files.folder);
     let entries = use_query(Some(FilesQuery { dir: folder.to_string() })).found();
-    let browse = |folder| props.on(folder, |ui, _, folder| files::browse(ui, folder));
+    let browse = |folder: &str| props.ui.on(FilesAction::Browse(folder.into()));
     html! {
         <div class="file-list" role="group" aria-label={folder.clone()} tabindex="-1">
             <div class="row wrap">
@@ -48,7 +42,7 @@ pub fn file_list(props: &Props) -> Html {
                 <button
                     class="button"
                     data-do="new-file"
-                    onclick={props.on(folder, |ui, _, _| files::prompt(ui, Prompt::New))}
+                    onclick={props.ui.on(FilesAction::Prompt(Some(Prompt::New)))}
                 >
                     { t.s(msg::FILES_NEW_TITLE) }
                 </button>
@@ -81,43 +75,37 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
     let (t, path) = (props.ui.t, abbreviate(&entry.path));
     let name = file_name(&path);
     if entry.dir {
-        let onclick = props.on(&path, |ui, _, folder| files::browse(ui, folder));
+        let onclick = props.ui.on(FilesAction::Browse(path.clone()));
         return html! {
             <li key={name}>
                 <button class="file-name" {onclick}><code lang="en">{ name }{ "/" }</code></button>
             </li>
         };
     }
-    let description = match open::samples().find(|(sample, _)| path == join(HOME, sample)) {
+    let description = match samples::all().find(|(sample, _)| path == join(HOME, sample)) {
         _ if props.view.unsaved_text(&path).is_some() => t.s(msg::EDITOR_UNSAVED).into(),
         Some((_, description)) => t.s(description).into(),
         None => say!(t, msg::BYTES, n = num(entry.size)),
     };
-    let tool = |id: &'static str, picture, key: Msg<vars::Name>, action| {
+    let tool = |id: &'static str, picture, key: Msg<vars::Name>, onclick: Callback<MouseEvent>| {
         let label = say!(t, key, name);
         html! {
-            <button
-                class="button quiet"
-                data-do={id}
-                aria-label={label.clone()}
-                title={label}
-                onclick={props.on(&path, action)}
-            >
+            <button class="button quiet" data-do={id} aria-label={label.clone()} title={label} {onclick}>
                 { icon(picture) }
             </button>
         }
     };
-    let rename = tool("rename", Icon::Pencil, msg::FILES_RENAME_LABEL, |ui, _, path| {
-        files::prompt(ui, Prompt::Rename { path: path.into() })
-    });
-    let delete = tool("delete", Icon::Trash, msg::FILES_DELETE_LABEL, |ui, _, path| {
-        files::prompt(ui, Prompt::Delete { path: path.into() })
-    });
+    let ask = |prompt| props.ui.on(FilesAction::Prompt(Some(prompt)));
+    let download = props.ui.on(FileIntent::Download(path.clone()));
+    let rename =
+        tool("rename", Icon::Pencil, msg::FILES_RENAME_LABEL, ask(Prompt::Rename { path: path.clone() }));
+    let delete =
+        tool("delete", Icon::Trash, msg::FILES_DELETE_LABEL, ask(Prompt::Delete { path: path.clone() }));
     html! {
         <li key={name}>
             { open_button(props, &path, description) }
             { rename }
-            { tool("download", Icon::Download, msg::FILES_DOWNLOAD_LABEL, files::download) }
+            { tool("download", Icon::Download, msg::FILES_DOWNLOAD_LABEL, download) }
             { delete }
         </li>
     }
@@ -128,7 +116,7 @@ fn open_button(props: &Props, path: &str, description: String) -> Html {
         <button
             class="file-name"
             aria-current={props.view.editor.doc.is_file(path).then_some("true")}
-            onclick={props.on(path, |ui, _, path| files::open(ui, path))}
+            onclick={props.ui.on(FileIntent::Open(path.into(), None))}
         >
             <code lang="en">{ file_name(path) }</code>
             { " " }
@@ -140,7 +128,7 @@ fn open_button(props: &Props, path: &str, description: String) -> Html {
 /// Offers the samples that were deleted, or that a lesson's cluster never had.
 fn missing_samples(props: &Props, entries: &[FileEntry]) -> Html {
     let t = props.ui.t;
-    let missing: Vec<_> = open::samples()
+    let missing: Vec<_> = samples::all()
         .filter(|(name, _)| entries.iter().all(|entry| file_name(&entry.path) != *name))
         .collect();
     html! {

@@ -4,17 +4,16 @@ use protocol::Input;
 use protocol::lesson::{Action, ActionKind, ActionStatus, LessonAction, Line, Miss, Predict, Reading, Step};
 use yew::prelude::*;
 
-use super::guide::Guide;
 use super::submit::{Confirm, ValueForm};
 use super::text::{control, words};
-use super::{Props, Render, send};
-use crate::actions::lesson;
+use super::{Props, Render};
 use crate::state::components::lesson::step::{Offer, is_measuring};
+use crate::state::page::LessonIntent;
 use crate::ui::{Icon, icon};
 use i18n::{T, msg, say, terms};
 
 /// Renders the prediction and the actions.
-pub fn list(props: &Props, render: Render, step: &Step, guide: &Guide) -> Html {
+pub fn list(props: &Props, render: Render, step: &Step) -> Html {
     let (t, first) = (props.ui.t, step.current().map(|(index, _)| index));
     let (is_challenge, is_broken) = (step.is_challenge, step.losses().next().is_some());
     let action = |(index, action): (usize, &Action)| {
@@ -26,7 +25,7 @@ pub fn list(props: &Props, render: Render, step: &Step, guide: &Guide) -> Html {
                 { reading(props, render, action) }
                 if is_open && action.kind == ActionKind::Enter {
                     <ValueForm
-                        {t}
+                        ui={props.ui.clone()}
                         step={props.index as u16 + 1}
                         action={index as u16 + 1}
                         label={super::text::plain(&action.text)}
@@ -36,7 +35,7 @@ pub fn list(props: &Props, render: Render, step: &Step, guide: &Guide) -> Html {
                     { guidance(t, render, action) }
                 }
                 if is_open && first == Some(index) && !is_listed_goal {
-                    { help(props, render, step, button(props, render, action, guide)) }
+                    { help(props, render, step, button(props, render, action)) }
                 }
             </>
         };
@@ -95,9 +94,9 @@ pub fn item(t: T, status: Status, content: Html) -> Html {
 
 /// Says what is true now of a goal, or which value was accepted.
 fn reading(props: &Props, render: Render, action: &Action) -> Option<Html> {
-    let (t, ui, now) = (props.ui.t, props.ui.clone(), action.now.as_ref()?);
+    let (t, now) = (props.ui.t, action.now.as_ref()?);
     let show = action.show.clone().filter(|_| action.status == ActionStatus::Current).map(|view| {
-        let onclick = move |_| lesson::open_view(&ui, &view, Vec::new());
+        let onclick = props.ui.on(LessonIntent::OpenView(Box::new(view)));
         html! {
             <>
                 { " " }
@@ -139,7 +138,7 @@ fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
                         <button
                             class="button option"
                             data-option={option.to_string()}
-                            onclick={send(LessonAction::Choose { step, option })}
+                            onclick={props.ui.on(LessonAction::Choose { step, option })}
                         >
                             { render(text) }
                         </button>
@@ -204,11 +203,11 @@ fn guidance(t: T, render: Render, action: &Action) -> Html {
     }
 }
 
-fn button(props: &Props, render: Render, action: &Action, guide: &Guide) -> Option<Html> {
+fn button(props: &Props, render: Render, action: &Action) -> Option<Html> {
     if let ActionKind::Find(kind) = action.kind {
-        let (t, step, session, view) =
-            (props.ui.t, props.index as u16 + 1, props.session.clone(), props.view.clone());
-        return Some(html! { <Confirm {t} {step} {kind} {session} {view} /> });
+        let (ui, step, session, view) =
+            (props.ui.clone(), props.index as u16 + 1, props.session.clone(), props.view.clone());
+        return Some(html! { <Confirm {ui} {step} {kind} {session} {view} /> });
     }
     if !action.taps.is_empty() {
         return Some(taps(props, render, action));
@@ -232,18 +231,13 @@ fn button(props: &Props, render: Render, action: &Action, guide: &Guide) -> Opti
         Offer::Play => ("play", t.s(msg::LESSON_PLAY).to_owned()),
         Offer::SpeedUp => ("speed-up", t.s(msg::LESSON_SPEED).to_owned()),
     };
-    let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
-    let onclick = match offer {
-        Offer::SpeedUp => guide.speed_up.clone(),
-        Offer::Play => guide.play.clone(),
-        offer => Callback::from(move |_| {
-            lesson::take(&offer, &ui, &session, &view);
-            // The instruction ends in Enter, which must not press Continue.
-            if let (Offer::Run(terminal, _), true) = (&offer, is_typed && !crate::dom::exists(".app.narrow"))
-            {
-                crate::terminals::focus(*terminal);
-            }
-        }),
+    let ui = props.ui.clone();
+    let onclick = move |_| {
+        ui.dispatch(LessonIntent::Take(offer.clone()));
+        // The instruction ends in Enter, which must not press Continue.
+        if let (Offer::Run(terminal, _), true) = (&offer, is_typed && !crate::dom::exists(".app.narrow")) {
+            crate::effects::terminals::focus(*terminal);
+        }
     };
     let class = if is_typed { "button small" } else { "button small primary" };
     Some(html! { <button {class} data-offer={name} {onclick}>{ label }</button> })
@@ -252,14 +246,13 @@ fn button(props: &Props, render: Render, action: &Action, guide: &Guide) -> Opti
 /// Renders the buttons that stand in for a keyboard. The style sheet shows them only where there may be none.
 fn taps(props: &Props, render: Render, action: &Action) -> Html {
     let tap = |(label, inputs): &(Line, Vec<Input>)| {
-        let (ui, inputs) = (props.ui.clone(), inputs.clone());
         let disabled = props.session.busy(1);
         html! {
             <button
                 class="button tap"
                 data-offer="tap"
                 {disabled}
-                onclick={move |_| lesson::tap(&ui, &inputs)}
+                onclick={props.ui.on(LessonIntent::Shortcut(inputs.clone()))}
             >
                 <span>{ render(label) }</span>
             </button>
@@ -270,7 +263,7 @@ fn taps(props: &Props, render: Render, action: &Action) -> Html {
 
 /// Renders the action's button, the revealed hints and solution, and the button that reveals more.
 pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Html {
-    let (t, ui, number) = (props.ui.t, props.ui.clone(), props.index as u16 + 1);
+    let t = props.ui.t;
     let is_solved = !step.solution.is_empty() || step.found.is_some();
     let (n, all) = (step.hints.len() + 1, step.hint_count);
     let has_hint = n <= usize::from(all);
@@ -280,7 +273,7 @@ pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) ->
         let json = serde_wasm_bindgen::to_value(&found.selection)
             .ok()
             .and_then(|v| js_sys::JSON::stringify(&v).ok());
-        let onclick = move |_| lesson::select_solution(&ui, number, &found.selection);
+        let onclick = props.ui.on(LessonIntent::SelectSolution(found.selection));
         html! {
             <p data-selection={json.map(String::from)}>
                 { name }
@@ -304,7 +297,7 @@ pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) ->
             <div class="row wrap action-buttons">
                 { button }
                 if has_hint {
-                    <button class="button small" data-do="hint" onclick={send(LessonAction::Hint)}>
+                    <button class="button small" data-do="hint" onclick={props.ui.on(LessonAction::Hint)}>
                         { icon(Icon::Lightbulb) }
                         { hint }
                     </button>
@@ -313,7 +306,7 @@ pub fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) ->
                     <button
                         class="button small quiet"
                         data-do="solution"
-                        onclick={send(LessonAction::Solution)}
+                        onclick={props.ui.on(LessonAction::Solution)}
                     >
                         { t.s(msg::LESSON_SOLUTION_SHOW) }
                     </button>

@@ -2,17 +2,18 @@
 
 use i18n::{msg, say};
 use protocol::lesson::Lesson;
+use protocol::worker::Request;
 use yew::prelude::*;
 
 use super::Render;
 use super::review::Review;
 use super::text::commands;
-use crate::actions::{assignment, cluster, lesson};
 use crate::components::learn_link::LessonAnswers;
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::components::lesson::course::{Course, Next};
 use crate::state::components::lesson::step::Outcome;
 use crate::state::learn::LearnPage;
+use crate::state::page::CourseIntent;
 use crate::state::view::ViewAction;
 use crate::ui::{Icon, Ui, icon};
 
@@ -70,7 +71,7 @@ pub fn another_variant(ui: &Ui, lesson: &Lesson, course: &Course) -> Option<Html
         Some(&lesson.about).filter(|about| about.is_challenge && about.has_variables && lesson.done)?;
     let index = course.running_built_in(&about.id)?;
     let number = course.running.as_ref()?.practice.unwrap_or(0).saturating_add(1);
-    let onclick = move |_| lesson::begin_built_in(index, Some(number));
+    let onclick = ui.on(CourseIntent::StartBuiltIn(index, Some(number)));
     Some(
         html! { <button class="button" data-do="variant" {onclick}>{ ui.t.s(msg::LESSON_VARIANT) }</button> },
     )
@@ -78,27 +79,24 @@ pub fn another_variant(ui: &Ui, lesson: &Lesson, course: &Course) -> Option<Html
 
 /// Returns a click handler that leaves the lesson for Learn.
 fn leave(ui: &Ui) -> Callback<MouseEvent> {
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     Callback::from(move |_| {
-        cluster::leave_guest();
+        view.dispatch(Request::LeaveGuest);
         view.dispatch(ViewAction::Learn(Some(LearnPage::Index)));
     })
 }
 
 /// Renders the button that starts the next exercise or lesson, or leaves the last.
 pub fn next(ui: &Ui, lesson: &Lesson, course: &Course) -> Html {
-    let starter = ui.clone();
     let (name, label, onclick) = match course.next(&lesson.about.id) {
-        Some(Next::Exercise(of, index)) => (
-            "next",
-            msg::LESSON_NEXT_EXERCISE,
-            (move |_| assignment::begin(&starter, &of, index, false)).into(),
-        ),
+        Some(Next::Exercise(of, index)) => {
+            ("next", msg::LESSON_NEXT_EXERCISE, ui.on(CourseIntent::StartAssigned(of, index)))
+        }
         Some(Next::Lesson(index)) => {
-            ("next", msg::LESSON_NEXT, (move |_| lesson::begin_built_in(index, None)).into())
+            ("next", msg::LESSON_NEXT, ui.on(CourseIntent::StartBuiltIn(index, None)))
         }
         Some(Next::Challenge(index)) => {
-            ("next", msg::LESSON_CHALLENGE, (move |_| lesson::begin_built_in(index, None)).into())
+            ("next", msg::LESSON_CHALLENGE, ui.on(CourseIntent::StartBuiltIn(index, None)))
         }
         None => ("finish", msg::LESSON_LEAVE, leave(ui)),
     };

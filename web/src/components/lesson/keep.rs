@@ -9,8 +9,7 @@ use yew::prelude::*;
 use super::actions::{Status, item};
 use super::text::words;
 use super::{Props, Render};
-use crate::actions::lesson;
-use crate::state::components::lesson::step::step_at;
+use crate::state::page::LessonIntent;
 
 /// Renders the conditions. A guided step shows only those that are broken.
 pub fn list(props: &Props, render: Render, step: &Step) -> Html {
@@ -66,10 +65,6 @@ fn way_back(props: &Props, loss: &Loss) -> Html {
         Some(_) => msg::LESSON_KEEP_BACK_INPUT,
         None => msg::LESSON_KEEP_BACK,
     };
-    let before = loss.before;
-    let onclick = props.go_to(step_at(&props.lesson, before)).reform(move |e| {
-        lesson::go_back(before);
-        e
-    });
+    let onclick = props.ui.on(LessonIntent::GoBack(loss.before));
     html! { <button class="button primary" data-do="go-back" {onclick}>{ props.ui.t.s(label) }</button> }
 }

@@ -9,15 +9,16 @@ mod review;
 mod submit;
 pub mod text;
 
-use protocol::lesson::{Lesson, LessonAction, Line, Predict, Step};
+use protocol::Input;
+use protocol::lesson::{Lesson, Line, Predict, Step};
 use yew::prelude::*;
 
 use super::glossary::Glossary;
-use crate::actions::{lesson, terminal};
 use crate::state::Ptr;
 use crate::state::components::lesson::course::{Course, Next};
 use crate::state::components::lesson::step;
 use crate::state::learn::LearnPage;
+use crate::state::page::LessonIntent;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::store::Handle;
@@ -38,32 +39,16 @@ pub struct Props {
     pub shows_editor: bool,
 }
 
-impl Props {
-    /// Reports whether the step being read is the one that the engine is at.
-    fn is_current(&self) -> bool {
-        !self.lesson.done && self.index + 1 == self.lesson.steps.len()
-    }
-
-    /// Returns a click handler that turns to the step with this index.
-    fn go_to(&self, index: usize) -> Callback<MouseEvent> {
-        let (view, id) = (self.ui.view.clone(), self.lesson.about.id.clone());
-        Callback::from(move |_| view.dispatch(ViewAction::LessonStep(Some((id.clone(), index)))))
-    }
-}
-
 /// Renders a line of the lesson's text.
 type Render<'a> = &'a dyn Fn(&Line) -> Html;
-
-fn send(action: LessonAction) -> Callback<MouseEvent> {
-    Callback::from(move |_| lesson::act(action.clone()))
-}
 
 #[component(LessonPanel)]
 pub fn lesson_panel(props: &Props) -> Html {
     let Props { ui, lesson, index, .. } = props;
     let (t, course) = (ui.t, props.course.as_ref());
     let glossary = use_context::<Glossary>().unwrap_or_default();
-    let guide = guide::use_guide(props);
+    guide::use_guide(props);
+    let replay = step::Replay::of(lesson, *index, &props.session, &props.view);
     let render = |line: &Line| text::line(ui, &glossary, line);
     let (step, all) = (lesson.steps.get(*index), lesson.about.steps);
     let number = (*index + 1) as u16;
@@ -111,9 +96,9 @@ pub fn lesson_panel(props: &Props) -> Html {
                         <p data-cell="deadline"><b>{ say!(t, msg::LESSON_DEADLINE, n) }</b></p>
                     }
                     for paragraph in &step.text { <p>{ render(paragraph) }</p> }
-                    { actions::list(props, &render, step, &guide) }
+                    { actions::list(props, &render, step) }
                     { keep::list(props, &render, step) }
-                    <div role="status">{ blocked(t, step) }{ advice(props, &render, step) }</div>
+                    <div role="status">{ blocked(ui, step) }{ advice(props, &render, step) }</div>
                     { challenge_help(props, &render, step) }
                     <div aria-live="polite">
                         if step::is_measuring(step, &props.view) {
@@ -123,7 +108,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                         }
                     </div>
                     <div>
-                        if let Some(onclick) = guide.replay.clone() {
+                        if let Some(onclick) = replay.map(|replay| ui.on(LessonIntent::Replay(replay))) {
                             <button class="button small" data-do="replay" {onclick}>
                                 { icon(Icon::Play) }
                                 { t.s(msg::LESSON_REPLAY) }
@@ -135,7 +120,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                     }
                     // The element stays, or else the actions would be created again and lose their scroll position.
                     <div>
-                        { elsewhere(props, step, &guide.show) }
+                        { elsewhere(props, step) }
                     </div>
                     if lesson.is_frozen && !step.is_complete {
                         <p class="label" data-cell="frozen">{ t.s(msg::LESSON_FROZEN) }</p>
@@ -151,7 +136,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                 }
                 <div class="more-below">{ icon(Icon::ChevronDown) }</div>
             </div>
-            { footer(props, step, &guide.restart) }
+            { footer(props, step) }
         </section>
     }
 }
@@ -176,7 +161,7 @@ fn progress(t: T, number: u16, steps: u16) -> Html {
 /// Names the exercise's place in an assignment of several, and opens their list.
 fn assignment_link(ui: &Ui, course: &Course) -> Option<Html> {
     let (assignment, index) = course.position().filter(|(assignment, _)| assignment.exercises.len() > 1)?;
-    let (number, all, view) = (index + 1, assignment.exercises.len(), ui.view.clone());
+    let (number, all, view) = (index + 1, assignment.exercises.len(), ui.dispatcher.clone());
     let onclick = move |_| view.dispatch(ViewAction::Learn(Some(LearnPage::Index)));
     let label = say!(ui.t, msg::ASSIGNMENT_AT, n = number, all);
     Some(html! { <button class="link label" data-do="assignment" {onclick}>{ label }</button> })
@@ -201,15 +186,15 @@ fn challenge_help(props: &Props, render: Render, step: &Step) -> Option<Html> {
 }
 
 /// Says that a command keeps the terminal busy, and offers to stop it.
-fn blocked(t: T, step: &Step) -> Option<Html> {
-    let line = step.blocking_command.as_ref()?;
+fn blocked(ui: &Ui, step: &Step) -> Option<Html> {
+    let (t, line) = (ui.t, step.blocking_command.as_ref()?);
     Some(html! {
         <p class="label" data-cell="blocked">
             { t.s(msg::LESSON_BLOCKED) }
             { " " }
             <code lang="en">{ text::words(line) }</code>
             { " " }
-            <button class="link" data-do="interrupt" onclick={|_| terminal::interrupt(1)}>
+            <button class="link" data-do="interrupt" onclick={ui.on(Input::TermInterrupt { term: 1 })}>
                 { t.s(msg::LESSON_BLOCKED_STOP) }
             </button>
         </p>
@@ -254,8 +239,8 @@ fn result(t: T, render: Render, predict: Option<&Predict>, after: &Line) -> Opti
 }
 
 /// Offers to return to the step's view or request if another one is shown. In a challenge, any view may be of use.
-fn elsewhere(props: &Props, step: &Step, show: &Callback<MouseEvent>) -> Option<Html> {
-    let of_action = guide::viewed_action(step).and_then(|index| step.actions[index].view.as_ref());
+fn elsewhere(props: &Props, step: &Step) -> Option<Html> {
+    let of_action = step::viewed_action(step).and_then(|index| step.actions[index].view.as_ref());
     let mut views = step.evidence.iter().map(|evidence| &evidence.view).chain(of_action).chain(&step.view);
     let (t, kind) = (props.ui.t, views.find_map(|selection| selection.view));
     let text = match kind.filter(|kind| *kind != props.view.view_kind && !step.is_challenge) {
@@ -272,29 +257,21 @@ fn elsewhere(props: &Props, step: &Step, show: &Callback<MouseEvent>) -> Option<
         <p class="label" data-cell="elsewhere">
             { text }
             { " " }
-            <button class="link" data-do="show" onclick={show.clone()}>{ t.s(msg::LESSON_SHOW) }</button>
+            <button class="link" data-do="show" onclick={props.ui.on(LessonIntent::Show)}>
+                { t.s(msg::LESSON_SHOW) }
+            </button>
         </p>
     })
 }
 
-fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) -> Html {
+fn footer(props: &Props, step: Option<&Step>) -> Html {
     let (t, index) = (props.ui.t, props.index);
     let (lesson, course) = (&props.lesson, props.course.as_ref());
     let is_last = index + 1 == usize::from(lesson.about.steps);
-    let challenge = match course.and_then(|course| course.next(&lesson.about.id)) {
-        Some(Next::Challenge(file)) if is_last => Some(file),
-        _ => None,
-    };
-    let turn =
-        challenge.map_or(props.go_to(index + 1), |file| (move |_| lesson::begin_built_in(file, None)).into());
-    let next = turn.reform(move |e| {
-        lesson::act(LessonAction::Continue { step: (index + 1) as u16 });
-        e
-    });
-    let label = match challenge {
-        Some(_) => msg::LESSON_CHALLENGE,
-        None if is_last => msg::LESSON_FINISH,
-        None => msg::LESSON_ON,
+    let label = match course.and_then(|course| course.next(&lesson.about.id)) {
+        Some(Next::Challenge(_)) if is_last => msg::LESSON_CHALLENGE,
+        _ if is_last => msg::LESSON_FINISH,
+        _ => msg::LESSON_ON,
     };
     let is_built_in = course.is_some_and(|course| course.running_built_in(&lesson.about.id).is_some());
     let variant = course
@@ -309,19 +286,23 @@ fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) ->
                     class="button quiet"
                     data-do="before"
                     title={t.s(msg::LESSON_BEFORE)}
-                    onclick={props.go_to(index - 1)}
+                    onclick={props.ui.on(LessonIntent::GoTo(index - 1))}
                 >
                     { icon(Icon::ChevronLeft) }
                     <span class={step.map(|_| "visually-hidden")}>{ t.s(msg::LESSON_BEFORE) }</span>
                 </button>
             }
             if let Some(step) = step {
-                <button class="button quiet" data-do="again" onclick={restart.clone()}>
+                <button class="button quiet" data-do="again" onclick={props.ui.on(LessonIntent::Restart)}>
                     { icon(Icon::RotateCcw) }
                     { t.s(if lesson.about.is_challenge { msg::LESSON_RESTART } else { msg::LESSON_AGAIN }) }
                 </button>
                 if is_built_in && lesson.about.follows.is_some() && !lesson.done {
-                    <button class="button quiet" data-do="skip" onclick={props.go_to(index + 1)}>
+                    <button
+                        class="button quiet"
+                        data-do="skip"
+                        onclick={props.ui.on(LessonIntent::GoTo(index + 1))}
+                    >
                         { t.s(msg::LESSON_SKIP) }
                     </button>
                 }
@@ -329,7 +310,7 @@ fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) ->
                     class="button primary"
                     data-do="on"
                     disabled={!step.is_complete || step::is_measuring(step, &props.view)}
-                    onclick={next}
+                    onclick={props.ui.on(LessonIntent::Continue(index))}
                 >
                     { t.s(label) }
                     { icon(Icon::ChevronRight) }

@@ -4,11 +4,11 @@ use i18n::msg;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use crate::actions::{assignment, lesson};
 use crate::components::text_field::TextField;
 use crate::state::Ptr;
 use crate::state::components::lesson::assignment::Assignment;
 use crate::state::components::lesson::course::{Course, CourseAction};
+use crate::state::page::CourseIntent;
 use crate::state::session::SessionAction;
 use crate::ui::{Ui, typed};
 
@@ -42,7 +42,12 @@ pub fn save_form(ui: &Ui, course: &Course, at: Option<(&Assignment, usize)>, pre
     let name = match of.clone().filter(Assignment::has_variables).zip(at) {
         Some((of, _)) if of.needs_name() => return Html::default(),
         Some((of, (_, index))) => {
-            let (name, onclick) = (of.learner.clone(), move |_| assignment::ask_name(&owner, &of, index));
+            let (name, onclick) = (of.learner.clone(), move |_| {
+                owner.dispatch(SessionAction::Course(CourseAction::Naming(Some((
+                    Ptr::new(of.clone()),
+                    index,
+                )))))
+            });
             html! {
                 <span class="spacer">
                     <bdi>{ name }</bdi>
@@ -53,14 +58,11 @@ pub fn save_form(ui: &Ui, course: &Course, at: Option<(&Assignment, usize)>, pre
                 </span>
             }
         }
-        None => {
-            field(ui, format!("{prefix}learner"), &learner, move |name| lesson::set_learner(&owner, name))
-        }
+        None => field(ui, format!("{prefix}learner"), &learner, move |name| {
+            owner.dispatch(CourseIntent::SetLearner(name))
+        }),
     };
-    let onsubmit = move |e: SubmitEvent| {
-        e.prevent_default();
-        lesson::export_result(&learner, of.as_ref());
-    };
+    let onsubmit = ui.on(CourseIntent::ExportResult(of)).reform(|e: SubmitEvent| e.prevent_default());
     html! {
         <form class="row wrap" {onsubmit}>
             { name }
@@ -73,28 +75,21 @@ pub fn save_form(ui: &Ui, course: &Course, at: Option<(&Assignment, usize)>, pre
 pub struct Props {
     pub ui: Ui,
     /// See [`Course::naming`].
-    pub naming: (Ptr<Assignment>, usize),
+    pub assignment: Ptr<Assignment>,
+    /// The name that was entered last.
+    pub learner: String,
 }
 
 #[component(NameDialog)]
-pub fn name_dialog(Props { ui, naming }: &Props) -> Html {
-    let (t, node, (of, index)) = (ui.t, use_node_ref(), naming.clone());
+pub fn name_dialog(Props { ui, assignment: of, learner }: &Props) -> Html {
+    let (t, node) = (ui.t, use_node_ref());
     use_effect_with(node.clone(), |node| {
         _ = node.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal())
     });
     let is_first = of.needs_name();
-    let name = use_state(|| if is_first { lesson::learner() } else { of.learner.clone() });
-    let (owner, learner, setter) = (ui.clone(), name.trim().to_owned(), name.setter());
-    let onsubmit = move |_| {
-        lesson::set_learner(&owner, learner.clone());
-        assignment::begin(
-            &owner,
-            &Assignment { learner: learner.clone(), exercises: of.exercises.clone() },
-            index,
-            true,
-        );
-    };
-    let (session, dialog) = (ui.session.clone(), node.clone());
+    let name = use_state(|| if is_first { learner.clone() } else { of.learner.clone() });
+    let (onsubmit, setter) = (ui.on(CourseIntent::EnterName(name.trim().to_owned())), name.setter());
+    let (session, dialog) = (ui.dispatcher.clone(), node.clone());
     let onclose = move |_| session.dispatch(SessionAction::Course(CourseAction::Naming(None)));
     let cancel = move |_| dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
     html! {

@@ -54,7 +54,7 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
             match [text, &text.to_lowercase()].iter().find_map(|t| next_term(t, &glossary.0, &[])) {
                 Some((.., at)) => {
                     let term = &glossary.0[at];
-                    let (view, id) = (ui.view.clone(), term.id.clone());
+                    let (view, id) = (ui.dispatcher.clone(), term.id.clone());
                     let open =
                         Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Glossary(id.clone())));
                     html! {

@@ -7,9 +7,8 @@ use yew::prelude::*;
 
 use super::compare_form::CompareForm;
 use super::work;
-use crate::actions::snapshot::{self, dispatch};
-use crate::actions::upload;
 use crate::components::text_field::TextField;
+use crate::components::upload;
 use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::snapshot::{SnapshotAction, Status, Work};
@@ -59,7 +58,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
         let (ui, form) = (ui.clone(), form.setter());
         let onclick = move |_| {
             form.set(None);
-            dispatch(&ui, SnapshotAction::Close);
+            ui.dispatch(SnapshotAction::Close);
         };
         html! { <button class="button small" data-do="snapshot-close" {onclick}>{ label }</button> }
     };
@@ -94,7 +93,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
             },
         ),
         Status::Open(file) if view.shown_file().is_none() => {
-            let dispatcher = ui.view.clone();
+            let dispatcher = ui.dispatcher.clone();
             (
                 "hidden",
                 html! {
@@ -124,9 +123,9 @@ pub fn snapshot_bar(props: &Props) -> Html {
                     </button>
                 }
             };
-            let (opener, at) = (ui.clone(), view.cluster.keys.at);
             let is_busy = matches!(state.work, Some(Work::Busy | Work::ReadingOther(..)));
-            let open = move |_| snapshot::open_with_kubectl(&opener, at, None);
+            let at = view.cluster.keys.at;
+            let open = ui.on(protocol::snapshot::Request::Copy { revision: at, namespace: None });
             (
                 "shown",
                 html! {
@@ -187,7 +186,7 @@ fn export_button(props: &Props) -> Html {
         <button
             class="button small"
             data-do="snapshot-export"
-            onclick={move |_| snapshot::export(&key, revision)}
+            onclick={props.ui.on(protocol::snapshot::Request::Export { key: key.to_vec(), revision })}
         >
             { props.ui.t.s(msg::SNAPSHOT_EXPORT) }
         </button>
@@ -209,7 +208,7 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
                         rows="4"
                         placeholder="kind: EncryptionConfiguration"
                         value={view.cluster.snapshot.config.to_string()}
-                        oninput={move |e| dispatch(&input_ui, SnapshotAction::Config(typed(&e).into()))}
+                        oninput={move |e| input_ui.dispatch(SnapshotAction::Config(typed(&e).into()))}
                     />
                 </TextField>
             </label>

@@ -9,7 +9,7 @@ use protocol::query::storage::MAX_LISTED;
 use yew::prelude::*;
 
 use crate::components::view_layout::ViewLayout;
-use crate::query::use_query;
+use crate::effects::query::use_query;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::Ui;
 
@@ -110,7 +110,7 @@ fn key_use(t: T, used: &KeyUse) -> Html {
 }
 
 fn failure(ui: &Ui, Failure { object, error }: &Failure) -> Html {
-    let (view, key) = (ui.view.clone(), object.key.clone());
+    let (view, key) = (ui.dispatcher.clone(), object.key.clone());
     let onclick = move |_| {
         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
         view.dispatch(ViewAction::Show(ViewKind::Keys));

@@ -4,9 +4,8 @@ use i18n::{msg, say};
 use protocol::snapshot::FileInfo;
 use yew::prelude::*;
 
-use crate::actions::snapshot::dispatch;
-use crate::actions::upload;
 use crate::components::text_field::TextField;
+use crate::components::upload;
 use crate::state::components::files::upload::Target;
 use crate::state::components::snapshot::SnapshotAction;
 use crate::ui::{Ui, typed};
@@ -25,7 +24,7 @@ pub fn compare_form(Props { ui, info }: &Props) -> Html {
     // The browser has checked the range.
     let onsubmit = move |e: SubmitEvent| {
         e.prevent_default();
-        dispatch(&submitter, SnapshotAction::CompareWith(revision));
+        submitter.dispatch(SnapshotAction::CompareWith(revision));
     };
     html! {
         <form class="snapshot-form" {onsubmit}>

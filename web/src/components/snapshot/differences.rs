@@ -8,11 +8,10 @@ use protocol::snapshot::{ChangeGroup, Chosen, Differences, Marks};
 use yew::prelude::*;
 
 use super::export;
-use crate::actions::snapshot::dispatch;
 use crate::components::diff::DiffView;
 use crate::components::size::Size;
 use crate::components::view_layout::ViewLayout;
-use crate::query::{QueryState, use_query};
+use crate::effects::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::components::snapshot::{Comparison, Snapshot, SnapshotAction};
 use crate::state::views::parts::Tool;
@@ -34,12 +33,11 @@ pub struct Props {
 pub fn differences_view(Props { ui, state, comparison }: &Props) -> Html {
     let (t, Comparison { baseline, other, shows_secrets, marks }) = (ui.t, comparison.clone());
     let result = use_query(Some(DifferencesQuery { baseline, shows_secrets }));
-    let closer = ui.clone();
     let end = html! {
         <button
             class="button small"
             data-do="end-comparison"
-            onclick={move |_| dispatch(&closer, SnapshotAction::CompareWith(None))}
+            onclick={ui.on(SnapshotAction::CompareWith(None))}
         >
             { t.s(msg::SNAPSHOT_COMPARE_END) }
         </button>
@@ -128,7 +126,7 @@ fn mark(
     let onchange = move |_| {
         let mut marks = (*marks).clone();
         change(&mut marks, &differences.groups[index]);
-        dispatch(&ui, SnapshotAction::Mark(marks));
+        ui.dispatch(SnapshotAction::Mark(marks));
     };
     html! { <input type="checkbox" aria-label={label} {checked} {onchange} /> }
 }
@@ -242,7 +240,7 @@ fn rows(props: &GroupProps, change: &Change, index: usize, opened: &UseStateHand
                                     type="checkbox"
                                     data-do="show-secrets"
                                     checked={shows_secrets}
-                                    onchange={move |_| dispatch(&revealer, SnapshotAction::ShowSecrets(!shows_secrets))}
+                                    onchange={move |_| revealer.dispatch(SnapshotAction::ShowSecrets(!shows_secrets))}
                                 />
                                 { t.s(msg::SNAPSHOT_SHOW_SECRETS) }
                             </label>

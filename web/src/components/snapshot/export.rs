@@ -4,7 +4,6 @@ use i18n::msg;
 use protocol::snapshot::Chosen;
 use yew::prelude::*;
 
-use crate::actions::snapshot::{self, dispatch};
 use crate::state::components::snapshot::{Snapshot, SnapshotAction, Work};
 use crate::ui::Ui;
 
@@ -15,7 +14,7 @@ pub fn button(ui: &Ui, state: &Snapshot, label: String, count: u64, objects: Cho
     // A disabled button would lose the focus while it works.
     let onclick = move |_| {
         if !is_disabled {
-            snapshot::export_objects(&ui, objects.clone(), as_stored);
+            ui.dispatch(protocol::snapshot::Request::ExportObjects { objects: objects.clone(), as_stored });
         }
     };
     html! {
@@ -32,8 +31,8 @@ pub fn button(ui: &Ui, state: &Snapshot, label: String, count: u64, objects: Cho
 
 /// Renders the option to keep every field.
 pub fn option(ui: &Ui, state: &Snapshot) -> Html {
-    let (t, ui, checked) = (ui.t, ui.clone(), state.exports_as_stored);
-    let onchange = move |_| dispatch(&ui, SnapshotAction::ExportAsStored(!checked));
+    let (t, checked) = (ui.t, state.exports_as_stored);
+    let onchange = ui.on(SnapshotAction::ExportAsStored(!checked));
     html! {
         <label class="row">
             <input type="checkbox" data-do="as-stored" {checked} {onchange} />

@@ -1,9 +1,9 @@
 //! The notice of a cluster that runs on a copy of a snapshot.
 
 use i18n::{backup, msg, say};
+use protocol::worker::Request;
 use yew::prelude::*;
 
-use crate::actions::cluster;
 use crate::state::session::Session;
 use crate::ui::Ui;
 
@@ -36,7 +36,7 @@ pub fn notice(ui: &Ui, session: &Session) -> Html {
                     if gaps > 0 { <li>{ t.s(msg::SNAPSHOT_GUEST_PRIVATE) }</li> }
                 </ul>
             </details>
-            <button class="button small" data-do="own" onclick={|_| cluster::leave_guest()}>
+            <button class="button small" data-do="own" onclick={ui.on(Request::LeaveGuest)}>
                 { t.s(msg::CLUSTER_OWN) }
             </button>
         </div>

@@ -6,7 +6,7 @@ use protocol::snapshot::{Chosen, DeletedKey};
 use yew::prelude::*;
 
 use super::export;
-use crate::query::use_query;
+use crate::effects::query::use_query;
 use crate::state::components::snapshot::Snapshot;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::Ui;
@@ -77,7 +77,7 @@ pub fn search_results(Props { ui, file, search, at, live }: &Props) -> Html {
 /// Renders a key. It opens at its tombstone, which can be restored, or in a file at its last value, to be downloaded.
 fn row(ui: &Ui, DeletedKey { key, deleted, last_value }: &DeletedKey, is_in_file: bool) -> Html {
     let (view, own, revision) =
-        (ui.view.clone(), key.clone(), last_value.filter(|_| is_in_file).unwrap_or(*deleted));
+        (ui.dispatcher.clone(), key.clone(), last_value.filter(|_| is_in_file).unwrap_or(*deleted));
     let onclick = move |_| {
         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(own.as_slice().into()))));
         view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));

@@ -6,7 +6,6 @@ use protocol::snapshot::{MAX_BYTES, Refusal};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::actions::snapshot::{self, dispatch};
 use crate::state::components::snapshot::{OpenFile, Snapshot, SnapshotAction, Work};
 use crate::state::shell::quoted;
 use crate::ui::{Icon, Ui, icon};
@@ -64,7 +63,7 @@ pub fn panel(ui: &Ui, state: &Snapshot, file: &OpenFile, at: Option<i64>, work: 
     };
     let closer = ui.clone();
     let close = move |_| {
-        dispatch(&closer, SnapshotAction::Work(None));
+        closer.dispatch(SnapshotAction::Work(None));
         crate::dom::focus("#region-main");
     };
     html! {
@@ -93,8 +92,12 @@ struct Props {
 fn one_namespace(Props { ui, at, namespaces }: &Props) -> Html {
     let (t, select) = (ui.t, use_node_ref());
     let (ui, at, chosen) = (ui.clone(), *at, select.clone());
-    let onclick =
-        move |_| snapshot::open_with_kubectl(&ui, at, chosen.cast::<HtmlSelectElement>().map(|s| s.value()));
+    let onclick = move |_| {
+        ui.dispatch(protocol::snapshot::Request::Copy {
+            revision: at,
+            namespace: chosen.cast::<HtmlSelectElement>().map(|s| s.value()),
+        })
+    };
     html! {
         <p class="snapshot-form">
             <label for="one-namespace">{ t.s(msg::SNAPSHOT_ONE_NAMESPACE) }</label>

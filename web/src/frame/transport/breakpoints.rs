@@ -43,7 +43,7 @@ pub fn breakpoints(props: &Props) -> Html {
         (change(|b, v| b.stage = Stage::from_id(&v).unwrap_or(b.stage)), change(|b, v| b.verb = v));
     let resource = change(|b, v| b.resource = v.trim().to_string());
     let set = |list: Vec<Breakpoint>| {
-        let view = props.ui.view.clone();
+        let view = props.ui.dispatcher.clone();
         Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Breakpoints(list.clone())))
     };
     let mut more = props.list.clone();

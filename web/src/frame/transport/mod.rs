@@ -9,8 +9,6 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use self::breakpoints::Breakpoints;
-use crate::actions::primary;
-use crate::actions::step;
 use crate::components::learn_link;
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::dom;
@@ -18,6 +16,7 @@ use crate::state::frame::transport;
 use crate::state::frame::transport::position::{Position, position};
 use crate::state::frame::transport::primary::Primary;
 use crate::state::learn::catalog::ILLUSTRATED;
+use crate::state::page::SteppingIntent;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::View;
@@ -29,13 +28,6 @@ pub struct Props {
     pub ui: Ui,
     pub session: Handle<Session>,
     pub view: Handle<View>,
-}
-
-impl Props {
-    fn on_click(&self, action: fn(&Ui, &Session, &View)) -> Callback<MouseEvent> {
-        let (ui, session, view) = (self.ui.clone(), self.session.clone(), self.view.clone());
-        Callback::from(move |_| action(&ui, &session, &view))
-    }
 }
 
 /// Renders the footer, if there is something to step through.
@@ -78,7 +70,7 @@ pub fn transport(props: &Props) -> Html {
                 class="button"
                 data-do="back"
                 disabled={!transport::can_go_back(s, v)}
-                onclick={props.on_click(step::back)}
+                onclick={props.ui.on(SteppingIntent::Back)}
             >
                 { icon(Icon::ChevronLeft) }
                 <span>{ t.s(msg::TRANSPORT_BACK) }</span>
@@ -87,7 +79,7 @@ pub fn transport(props: &Props) -> Html {
                 class="button"
                 data-do="play"
                 disabled={!can_play}
-                onclick={props.on_click(step::toggle_play)}
+                onclick={props.ui.on(SteppingIntent::TogglePlay)}
             >
                 { icon(if playing { Icon::Pause } else { Icon::Play }) }
                 <span>{ t.s(if playing { msg::TRANSPORT_STOP } else { msg::TRANSPORT_PLAY }) }</span>
@@ -98,7 +90,7 @@ pub fn transport(props: &Props) -> Html {
                 id="primary"
                 disabled={action.is_disabled() && !action.is_waiting()}
                 aria-disabled={action.is_disabled().to_string()}
-                onclick={props.on_click(primary::press)}
+                onclick={props.ui.on(SteppingIntent::Primary)}
             >
                 { action.label(t, s, v) }
                 if action.is_step() { { icon(Icon::ChevronRight) } }
@@ -111,7 +103,7 @@ pub fn transport(props: &Props) -> Html {
             </p>
             <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
             if s.paused() && !matches!(action, Primary::Resume | Primary::ScenarioResume) {
-                <button class="button" data-do="run" onclick={props.on_click(step::resume)}>
+                <button class="button" data-do="run" onclick={props.ui.on(SteppingIntent::Resume)}>
                     { t.s(msg::DO_RESUME) }
                 </button>
             }
@@ -128,10 +120,10 @@ fn options(props: &Props) -> Html {
     let chosen = usize::from(v.stepper.stride == Stride::Stage);
     let ui = props.ui.clone();
     let choose = Callback::from(move |i: usize| ui.stepper(StepperAction::Stride(strides[i].0)));
-    let (ui, session) = (props.ui.clone(), props.session.clone());
+    let ui = props.ui.clone();
     let set_speed = move |e: Event| {
         if let Ok(speed) = e.target_unchecked_into::<HtmlSelectElement>().value().parse() {
-            step::speed(&ui, &session, speed);
+            ui.dispatch(SteppingIntent::Speed(speed));
         }
     };
     let by_message = transport::steps_by_message(s, v);
@@ -162,9 +154,7 @@ fn options(props: &Props) -> Html {
                             type="checkbox"
                             data-do="step-commands"
                             checked={v.stepper.step_commands}
-                            onclick={props.on_click(|ui, _, v| {
-                                ui.stepper(StepperAction::StepCommands(!v.stepper.step_commands))
-                            })}
+                            onclick={props.ui.on(StepperAction::StepCommands(!v.stepper.step_commands))}
                         />
                         { t.s(msg::STRIDE_COMMANDS) }
                     </label>
@@ -172,7 +162,7 @@ fn options(props: &Props) -> Html {
                         <span>{ t.s(msg::CLOCK_SPEED) }</span>
                         <span class="spacer" />
                         <select autocomplete="off" class="speed" onchange={set_speed}>
-                            for (speed, name) in step::SPEEDS {
+                            for (speed, name) in transport::SPEEDS {
                                 <option value={speed.to_string()} selected={speed == v.cluster.speed}>
                                     { name }
                                 </option>
@@ -189,7 +179,7 @@ fn options(props: &Props) -> Html {
                             aria-label={t.s(msg::TRANSPORT_EVENT_BACK)}
                             title={t.s(msg::TRANSPORT_EVENT_BACK)}
                             disabled={s.progress.event <= s.timeline.first}
-                            onclick={props.on_click(|ui, s, _| step::previous_event(ui, s))}
+                            onclick={props.ui.on(SteppingIntent::PreviousEvent)}
                         >
                             { icon(Icon::ChevronLeft) }
                         </button>
@@ -199,7 +189,7 @@ fn options(props: &Props) -> Html {
                             aria-label={t.s(msg::TRANSPORT_EVENT_FORWARD)}
                             title={t.s(msg::TRANSPORT_EVENT_FORWARD)}
                             disabled={!s.has_cluster()}
-                            onclick={props.on_click(|ui, _, _| step::next_event(ui))}
+                            onclick={props.ui.on(SteppingIntent::NextEvent)}
                         >
                             { icon(Icon::ChevronRight) }
                         </button>

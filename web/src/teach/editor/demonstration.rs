@@ -6,11 +6,10 @@ use yew::prelude::*;
 
 use super::fields::{Form, Kind};
 use super::recording::Recorder;
-use crate::host::recorder;
+use crate::state::page::EditorIntent;
 use crate::state::teach::TeachTab;
+use crate::state::teach::editor::{self, Editor};
 use crate::state::teach::edits::{self, Part};
-use crate::state::teach::recording::Recording;
-use crate::state::teach::stage::Stage;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
@@ -50,29 +49,17 @@ pub fn outline(form: &Form, recorder: &Recorder) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub struct BarProps {
-    pub ui: Ui,
-    /// The open view.
-    pub stage: Stage,
-}
-
-#[component(RecordingBar)]
-pub fn recording_bar(BarProps { ui, stage }: &BarProps) -> Html {
-    let (t, view, added) = (ui.t, ui.view.clone(), use_state(|| None));
-    use_effect_with(stage.clone(), |stage| recorder::with(|recording| recording.stage = stage.clone()));
-    let is_added = added.as_ref() == Some(stage);
-    let stage = stage.clone();
-    let add = move |_| {
-        recorder::with(Recording::look);
-        added.set(Some(stage.clone()));
-    };
+/// Renders the bar that is shown while a demonstration is recorded.
+pub fn bar(ui: &Ui, editor: &Editor) -> Html {
+    let (t, view) = (ui.t, ui.dispatcher.clone());
+    let is_added =
+        matches!(&editor.recorder, editor::Recorder::Recording(_, recording) if recording.has_look());
     html! {
         <div class="notice left" data-cell="recording">
             <span class="spacer" role="status">
                 { t.s(if is_added { msg::EXERCISE_LOOK_ADDED } else { msg::EXERCISE_RECORDING_STEPS }) }
             </span>
-            <button class="button small" data-do="record-view" onclick={add}>
+            <button class="button small" data-do="record-view" onclick={ui.on(EditorIntent::RecordView)}>
                 { t.s(msg::EXERCISE_LOOK_ADD) }
             </button>
             <button

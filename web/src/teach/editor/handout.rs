@@ -2,22 +2,24 @@
 
 use std::rc::Rc;
 
-use protocol::teach::{Job, exercises};
+use protocol::teach::exercises;
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::Resources;
-use super::drafts::Drafts;
 use super::fields::focus;
 use super::worksheet::Print;
-use crate::actions::page;
 use crate::components::text_field::TextField;
+use crate::effects::drafts::Drafts;
+use crate::host;
 use crate::host::exercise::Tools;
-use crate::host::{self, jobs};
+use crate::links::{self, presentation_embed_code};
+use crate::state::Ptr;
+use crate::state::page::{EditorIntent, FileIntent};
+use crate::state::teach::editor::Editor;
+use crate::state::teach::library::LibraryChange;
 use crate::state::teach::links::is_loopback;
 use crate::state::teach::names::file_name;
-use crate::state::teach::problems::found;
-use crate::teach::library;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 
@@ -29,6 +31,9 @@ pub(super) struct Props {
     pub ui: Ui,
     pub drafts: Drafts,
     pub resources: Resources,
+    pub editor: Ptr<Editor>,
+    /// Whether this browser has stored the teacher's copies.
+    pub is_kept: bool,
     /// Whether the open draft has failed its check.
     pub failed_check: bool,
     pub onclose: Callback<()>,
@@ -61,27 +66,26 @@ struct Assignment {
     presented: Option<String>,
     learners_copy: String,
     teachers_copy: String,
-    /// Whether this browser has stored the teacher's copy.
-    is_kept: bool,
 }
 
 /// Why an assignment was refused: a sentence, and the engine's message.
 type Refusal = (String, String);
 
-/// Validates the items, and packs them into a link.
-async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Result<Assignment, Refusal> {
-    let (mut learners, mut teachers) = (Vec::new(), Vec::new());
+/// Packs the items into a link, unless one of the drafts among them has a problem.
+async fn prepare(
+    t: T,
+    tools: Tools,
+    items: Vec<Item>,
+    choice: &Choice,
+    problems: &[Option<String>],
+) -> Result<Assignment, Refusal> {
+    let (mut learners, mut teachers, mut problems) = (Vec::new(), Vec::new(), problems.iter().cloned());
     for (index, item) in items.iter().enumerate() {
         let invalid = |reason| (say!(t, msg::HANDOUT_INVALID, title = item.title), reason);
-        // Starting the cluster also finds a configuration or a set-up that does not work.
-        if item.is_draft {
-            let problems = found(
-                jobs::outcome(&Job::Solve { exercise: item.text.clone(), steps: 0, with_actions: false })
-                    .await,
-            );
-            if let Some(problem) = problems.into_iter().next() {
-                return Err(invalid(problem.message));
-            }
+        if item.is_draft
+            && let Some(problem) = problems.next().flatten()
+        {
+            return Err(invalid(problem));
         }
         if items[..index].iter().any(|other| other.id == item.id) {
             return Err((say!(t, msg::HANDOUT_DUPLICATE, id = item.id), String::new()));
@@ -101,7 +105,6 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
     let name = if let [item] = &items[..] { item.id.clone() } else { "assignment".into() };
     let teachers_copy = teachers.join("---\n");
     Ok(Assignment {
-        is_kept: library::remember(&teachers_copy),
         name,
         qr_code: tools.qr_code(&link).filter(|_| host::has_links()),
         link,
@@ -112,7 +115,9 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
 }
 
 #[component(Handout)]
-pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &Props) -> Html {
+pub(super) fn handout(
+    Props { ui, drafts, resources, editor, is_kept, failed_check, onclose }: &Props,
+) -> Html {
     let (t, tools, node) = (ui.t, &resources.tools, use_node_ref());
     use_effect_with(node.clone(), |node| {
         _ = node.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal())
@@ -132,23 +137,33 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
     let outcome = submitted.as_ref().filter(|(of, _)| *of == *choice).map(|(_, outcome)| outcome.as_ref());
     let busy = matches!(*submitted, Some((_, None)));
 
+    let chosen = |choice: &Choice| choice.items.iter().map(|index| items[*index].clone()).collect::<Vec<_>>();
     let create = {
-        let (choice, submitted, tools, items) =
-            ((*choice).clone(), submitted.setter(), tools.clone(), items.clone());
+        let drafts = chosen(&choice).into_iter().filter(|item| item.is_draft).map(|item| item.text);
+        let (check, choice, submitted) =
+            (ui.on(EditorIntent::CheckHandout(drafts.collect())), (*choice).clone(), submitted.setter());
         move |_| {
-            if busy {
-                return;
+            if !busy {
+                check.emit(());
+                submitted.set(Some((choice.clone(), None)));
             }
-            let (choice, submitted, tools) = (choice.clone(), submitted.clone(), tools.clone());
-            let items = choice.items.iter().map(|index| items[*index].clone()).collect();
-            submitted.set(Some((choice.clone(), None)));
+        }
+    };
+    use_effect_with(editor.handout_problems.clone(), {
+        let waiting = submitted.as_ref().filter(|_| busy).map(|(choice, _)| (chosen(choice), choice.clone()));
+        let (ui, submitted, tools) = (ui.clone(), submitted.setter(), tools.clone());
+        move |problems| {
+            let Some(((items, choice), problems)) = waiting.zip(problems.clone()) else { return };
             wasm_bindgen_futures::spawn_local(async move {
-                let outcome = prepare(t, tools, items, &choice).await;
+                let outcome = prepare(t, tools, items, &choice, &problems).await;
+                if let Ok(assignment) = &outcome {
+                    ui.dispatch(EditorIntent::Library(LibraryChange::Add(assignment.teachers_copy.clone())));
+                }
                 focus(".handout .button.primary".into());
                 submitted.set(Some((choice, Some(outcome.map(Rc::new)))));
             });
         }
-    };
+    });
     let checkbox = |name: String, label: Html, checked: bool, toggled: Choice| {
         let choice = choice.setter();
         html! {
@@ -208,8 +223,12 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
                 <p class="warn" data-cell="failed-check">{ t.s(msg::HANDOUT_FAILED_CHECK) }</p>
             }
             if let Some(Some(Ok(assignment))) = outcome {
-                <Links {t} assignment={assignment.clone()} />
-                <Print ui={ui.clone()} assignment={assignment.teachers_copy.clone()} />
+                <Links ui={ui.clone()} assignment={assignment.clone()} is_kept={*is_kept} />
+                <Print
+                    ui={ui.clone()}
+                    assignment={assignment.teachers_copy.clone()}
+                    sheet={editor.sheet.clone()}
+                />
             } else {
                 <p class="ink2">{ t.s(msg::HANDOUT_CHOOSE) }</p>
                 <div class="tile handout-items scroll">
@@ -244,14 +263,15 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
 
 #[derive(Properties, PartialEq)]
 struct LinksProps {
-    t: T,
+    ui: Ui,
     assignment: Rc<Assignment>,
+    is_kept: bool,
 }
 
 #[component(Links)]
-fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
-    let Assignment { name, link, qr_code, presented, learners_copy, teachers_copy, is_kept } = &**assignment;
-    let has_links = host::has_links();
+fn links(LinksProps { ui, assignment, is_kept }: &LinksProps) -> Html {
+    let Assignment { name, link, qr_code, presented, learners_copy, teachers_copy } = &**assignment;
+    let (t, has_links) = (ui.t, host::has_links());
     // The button that was used last.
     let copied = use_state(|| "");
     let copy = |action: &'static str, label, text: String| {
@@ -274,10 +294,7 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
         }
     };
     let is_local = is_loopback(&gloo::utils::window().location().hostname().unwrap_or_default());
-    let download = |suffix, text: &String| {
-        let (name, text) = (file_name(name, suffix), text.clone());
-        move |_| host::download(&name, text.as_bytes())
-    };
+    let download = |suffix, text: &String| ui.on(FileIntent::SaveText(file_name(name, suffix), text.clone()));
     html! {
         <div class="handout-links">
             <div>
@@ -332,8 +349,8 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                 if let Some(packed) = presented.as_ref().filter(|_| has_links) {
                     <p>{ t.s(msg::HANDOUT_PRESENTED) }</p>
                     <p class="row wrap">
-                        { copy("copy-presentation", msg::HANDOUT_PRESENTED_LINK, page::presentation_link(packed)) }
-                        { copy("copy-embed", msg::HANDOUT_PRESENTED_EMBED, page::presentation_embed_code(packed, t.0)) }
+                        { copy("copy-presentation", msg::HANDOUT_PRESENTED_LINK, links::presentation_link(packed)) }
+                        { copy("copy-embed", msg::HANDOUT_PRESENTED_EMBED, presentation_embed_code(packed, t.0)) }
                     </p>
                 }
             </div>

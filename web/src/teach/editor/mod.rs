@@ -4,7 +4,6 @@
 //! and the preview runs its last valid version in the page's lesson panel and terminals.
 
 pub mod demonstration;
-mod drafts;
 mod fields;
 mod form;
 mod goals;
@@ -17,80 +16,73 @@ mod toolbar;
 mod variables;
 mod worksheet;
 
-use std::rc::Rc;
-
 use i18n::msg;
+use protocol::lesson::Lesson;
 use protocol::slides::Script;
 use yew::prelude::*;
 
-use self::drafts::{Action, use_drafts};
 use self::fields::Form;
 use self::handout::Handout;
-pub use self::preview::Cluster;
-use self::preview::{Target, use_preview};
 use self::problems::use_problems;
 use self::recording::use_recorder;
 use self::source::Source;
 use self::toolbar::DraftBar;
-use crate::actions::{lesson, present, upload};
+use crate::components::upload;
+use crate::effects::drafts::{Action, use_drafts};
 use crate::host::exercise::{self, Draft, Tools};
 use crate::state::Ptr;
 use crate::state::components::files::handler::Handler;
 use crate::state::components::files::upload::Target as UploadTarget;
+use crate::state::page::{EditorIntent, SlideIntent};
+use crate::state::teach::editor::{self, Editor};
 use crate::state::teach::problems::Place;
-use crate::state::teach::slides::Origin;
 use crate::state::teach::{TeachTab, edits};
 use crate::ui::Ui;
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     /// Once opened, the editor stays mounted, so that a recording continues in the views.
     pub visible: bool,
-    pub cluster: Cluster,
+    pub editor: Ptr<Editor>,
+    /// The files of the built-in lessons.
+    pub lessons: Ptr<Vec<String>>,
+    /// The lesson of the preview, once that runs.
+    pub preview: Option<Ptr<Lesson>>,
+    pub is_library_stored: bool,
 }
 
 /// What the editor loads when it is first opened.
 #[derive(Clone, PartialEq)]
 struct Resources {
     tools: Tools,
-    /// The files of the built-in lessons.
-    lessons: Rc<[String]>,
+    lessons: Ptr<Vec<String>>,
 }
 
 #[component(ExerciseEditor)]
-pub fn exercise_editor(Props { ui, visible, cluster }: &Props) -> Html {
-    let resources = use_state(|| None);
-    use_effect_with(*visible && resources.is_none(), {
-        let resources = resources.setter();
-        move |needed| {
-            if *needed {
-                exercise::load(|tools| {
-                    lesson::load(move |lessons| {
-                        resources.set(Some(Resources { tools, lessons: lessons.into() }))
-                    })
-                });
-            }
+pub fn exercise_editor(props: &Props) -> Html {
+    let tools = use_state(|| None);
+    let setter = tools.setter();
+    use_effect_with(props.visible && tools.is_none(), move |needed| {
+        if *needed {
+            exercise::load(move |tools| setter.set(Some(tools)));
         }
     });
-    match (*resources).clone() {
-        Some(resources) => {
-            html! { <Workspace ui={ui.clone()} visible={*visible} cluster={cluster.clone()} {resources} /> }
-        }
-        None => Html::default(),
+    let Some(tools) = (*tools).clone().filter(|_| !props.lessons.is_empty()) else { return Html::default() };
+    html! {
+        <Workspace outer={props.clone()} resources={Resources { tools, lessons: props.lessons.clone() }} />
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct WorkspaceProps {
-    ui: Ui,
-    visible: bool,
-    cluster: Cluster,
+    outer: Props,
     resources: Resources,
 }
 
 #[component(Workspace)]
-fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps) -> Html {
+fn workspace(WorkspaceProps { outer, resources }: &WorkspaceProps) -> Html {
+    let Props { ui, visible, editor, preview, is_library_stored, .. } = outer;
     let (t, tools) = (ui.t, &resources.tools);
     let drafts = use_drafts();
     use_effect_with(drafts.list.is_empty(), {
@@ -122,10 +114,18 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
         Callback::from(move |step| selected.set((key.clone(), step)))
     };
 
-    let problems = use_problems(&text, (*exercise).as_ref());
-    let valid = exercise.as_ref().clone().filter(|_| problems.is_valid());
-    let target = valid.as_ref().map(|exercise| Target::new(&key, &text, exercise, step));
-    let preview = use_preview(ui, cluster, target, *visible);
+    let problems = use_problems(editor, &text, (*exercise).as_ref());
+    let id = exercise.as_ref().as_ref().map(|exercise| exercise.get("id")).unwrap_or_default();
+    let initial =
+        exercise.as_ref().as_ref().map(|e| ["world", "files", "setup", "variables"].map(|name| e.get(name)));
+    let draft = editor::Draft { key: key.clone(), text: text.clone(), id, step, initial };
+    // The preview has evaluated the goals only if it is not behind the draft.
+    let previewed = preview.as_ref().filter(|_| editor.valid_draft() == Some(&draft));
+    let goals = previewed
+        .and_then(|lesson| lesson.steps.get(step))
+        .map_or(&[][..], |step| &step.actions[step.ordered..]);
+    let reporter = ui.clone();
+    use_effect_with(draft, move |draft| reporter.dispatch(EditorIntent::Edit(draft.clone())));
     let form = exercise.as_ref().clone().map(|exercise| Form {
         t,
         exercise,
@@ -134,7 +134,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
         problems: problems.located(t),
     });
     let recorder =
-        use_recorder(ui, cluster, &preview, form.clone().filter(|_| problems.is_valid()), &key, *visible);
+        use_recorder(ui, editor, preview.is_some(), form.clone().filter(|_| problems.is_valid()), *visible);
     let (handing_out, cursor) = (use_state(|| false), use_state(|| None));
     if !visible {
         return Html::default();
@@ -150,8 +150,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
     };
     let dispatcher = drafts.dispatcher();
     let file_target = UploadTarget::Drafts(Handler::new(move |text| dispatcher.dispatch(Action::Add(text))));
-    let (presenter, script) = (ui.clone(), Script::Exercise(text.clone()));
-    let present = move |_| present::start(&presenter, script.clone(), Origin::Teach(TeachTab::Editor));
+    let present = ui.on(SlideIntent::Start(Script::Exercise(text.clone()), TeachTab::Editor));
     let opener = select.clone();
     let go_to_place = Callback::from(move |Place { step, anchor, .. }| {
         step.into_iter().for_each(|step| opener.emit(Some(step)));
@@ -164,7 +163,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 id="region-main"
                 tabindex="-1"
                 aria-label={t.s(msg::TEACH_TITLE)}
-                data-preview={preview.state()}
+                data-preview={if preview.is_some() { "running" } else { "starting" }}
                 data-drop={upload::hint(ui, &file_target)}
                 ondrop={upload::on_drop(ui, file_target.clone())}
             >
@@ -174,7 +173,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     <button
                         class="button small"
                         data-do="check-exercise"
-                        onclick={problems.check.reform(|_| ())}
+                        onclick={ui.on(EditorIntent::Check)}
                     >
                         { t.s(msg::EXERCISE_CHECK) }
                     </button>
@@ -196,7 +195,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 </div>
                 <div class="card fill">
                     <DraftBar
-                        {t}
+                        ui={ui.clone()}
                         drafts={drafts.clone()}
                         resources={resources.clone()}
                         open_file={upload::on_click(ui, file_target)}
@@ -205,7 +204,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     <div class="exercise-panes">
                         <div class="exercise-form scroll">
                             if let Some(form) = &form {
-                                { form::render(form, tab, &select, preview.goals(cluster, step), &recorder) }
+                                { form::render(form, tab, &select, goals, &recorder) }
                             } else {
                                 <p class="ink2">{ t.s(msg::EXERCISE_SYNTAX) }</p>
                             }
@@ -226,6 +225,8 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                         ui={ui.clone()}
                         drafts={(*drafts).clone()}
                         resources={resources.clone()}
+                        editor={editor.clone()}
+                        is_kept={*is_library_stored}
                         failed_check={problems.failed_check()}
                         onclose={hand_out(false)}
                     />
@@ -237,7 +238,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     class="button small"
                     data-do="restart-preview"
                     disabled={!problems.is_valid()}
-                    onclick={preview.restart.reform(move |_| (step, false))}
+                    onclick={ui.on(EditorIntent::RestartPreview)}
                 >
                     { t.s(msg::EXERCISE_RESTART) }
                 </button>

@@ -1,22 +1,18 @@
-//! Validates the draft after each change, checks it on request, and shows its problems: in a list, and at their fields.
+//! Shows the problems of a draft: in a list, and at their fields.
 
 use std::rc::Rc;
 
-use protocol::teach::{Job, Problem};
+use protocol::teach::Problem;
 use yew::prelude::*;
 
-use crate::host::{exercise::Exercise, jobs};
-use crate::state::teach::problems::{Place, Report, State, assess, describe, found};
+use crate::host::exercise::Exercise;
+use crate::state::teach::editor::Editor;
+use crate::state::teach::problems::{Place, State, assess, describe};
 use crate::ui::{Icon, icon};
 use i18n::{T, msg, say};
 
-/// How long a draft must stay unchanged before it is validated, in milliseconds.
-const DELAY: u32 = 200;
-
 /// The errors and warnings of a draft; see [`use_problems`].
 pub struct Problems {
-    /// Plays the draft's solution.
-    pub check: Callback<()>,
     state: State,
     valid: bool,
     list: Vec<Problem>,
@@ -45,46 +41,19 @@ pub fn at(t: T, all: &Located, anchor: &str) -> Html {
     }
 }
 
-/// Validates `text` in the background whenever it changes.
+/// Returns what is known of `text`, which is parsed as `exercise`.
 #[hook]
-pub fn use_problems(text: &str, exercise: Option<&Exercise>) -> Problems {
-    let (parsed, checked) = (use_state(Report::default), use_state(Report::default));
-    let latest = use_mut_ref(String::new);
-    latest.replace(text.to_owned());
-    // Jobs can end in any order, so only the result for the latest text is kept.
-    let run = move |job: Job, text: String, report: UseStateSetter<Report>| {
-        let latest = latest.clone();
-        jobs::run(&job, move |outcome| {
-            let is_latest = *latest.borrow() == text;
-            if is_latest {
-                report.set(Some((text, Some(found(outcome)))));
-            }
-        });
-    };
-    use_effect_with(text.to_owned(), {
-        let (parsed, checked, run) = (parsed.setter(), checked.setter(), run.clone());
-        move |text| {
-            checked.set(None);
-            let text = text.clone();
-            let timer =
-                crate::host::timeout(DELAY, move || run(Job::Parse { exercise: text.clone() }, text, parsed));
-            move || drop(timer)
-        }
-    });
-    let valid = matches!(&*parsed, Some((of, Some(errors))) if of == text && errors.is_empty());
+pub fn use_problems(editor: &Editor, text: &str, exercise: Option<&Exercise>) -> Problems {
+    let valid = editor.valid_draft().is_some_and(|draft| draft.text == text);
     let is_empty = |path: &str| exercise.is_some_and(|e| e.is_scalar(path) && e.get(path).is_empty());
-    let ((state, list), shown) = (assess(text, &parsed, &checked, is_empty), use_mut_ref(Vec::new));
+    let ((state, list), shown) =
+        (assess(text, &editor.parsed, &editor.checked, is_empty), use_mut_ref(Vec::new));
     // Keep the previous problems meanwhile, so that the list does not flicker.
     if state != State::Validating {
         shown.replace(list);
     }
     let list = shown.borrow().clone();
-    let (text, checked) = (text.to_owned(), checked.setter());
-    let check = Callback::from(move |()| {
-        checked.set(Some((text.clone(), None)));
-        run(Job::Check { exercise: text.clone() }, text.clone(), checked.clone());
-    });
-    Problems { check, state, valid, list }
+    Problems { state, valid, list }
 }
 
 impl Problems {

@@ -5,15 +5,15 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::Resources;
-use super::drafts::{Action, Drafts};
-use crate::host;
+use crate::effects::drafts::{Action, Drafts};
+use crate::state::page::FileIntent;
 use crate::state::teach::names::{file_name, unused_id};
-use crate::ui::{Icon, icon};
-use i18n::{T, msg, say};
+use crate::ui::{Icon, Ui, icon};
+use i18n::{msg, say};
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub t: T,
+    pub ui: Ui,
     pub drafts: UseReducerHandle<Drafts>,
     pub resources: Resources,
     /// Shows the file chooser.
@@ -21,8 +21,8 @@ pub(super) struct Props {
 }
 
 #[component(DraftBar)]
-pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Html {
-    let (t, lang, tools) = (*t, t.0.tag(), &resources.tools);
+pub(super) fn draft_bar(Props { ui, drafts, resources, open_file }: &Props) -> Html {
+    let (t, lang, tools) = (ui.t, ui.t.0.tag(), &resources.tools);
     // The templates, then the built-in lessons, each with its ID and title.
     let sources = use_memo(lang, |lang| {
         let all = tools.templates(lang).into_iter().chain(resources.lessons.iter().cloned());
@@ -45,7 +45,7 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
         }
     };
     let text = drafts.current().map(|draft| draft.text.clone()).unwrap_or_default();
-    let download = move |_| host::download(&file_name(&id, ""), text.as_bytes());
+    let download = ui.on(FileIntent::SaveText(file_name(&id, ""), text));
     let dispatcher = drafts.dispatcher();
     let delete = move |_| {
         if window().confirm_with_message(&say!(t, msg::EXERCISE_DELETE_CONFIRM, title)) == Ok(true) {

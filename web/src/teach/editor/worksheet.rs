@@ -1,15 +1,12 @@
 //! Prints the worksheet or the answer key of an assignment.
 
 use i18n::{msg, say};
-use protocol::teach::{Block, Job, JobResult, table::letter};
+use protocol::teach::{Block, table::letter};
 use yew::prelude::*;
 
-use crate::actions::lesson::language;
 use crate::components::lesson::text;
-use crate::host::jobs;
-use crate::state::Ptr;
-use crate::state::components::lesson::course::split;
-use crate::state::teach::problems::found;
+use crate::state::page::EditorIntent;
+use crate::state::teach::editor::Sheet;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -17,49 +14,32 @@ pub struct Props {
     pub ui: Ui,
     /// The teacher's copy.
     pub assignment: String,
-}
-
-async fn lay_out(assignment: String, lang: i18n::Lang, is_solved: bool) -> Result<Vec<Block>, String> {
-    let mut all = Vec::new();
-    for exercise in split(&assignment) {
-        match jobs::outcome(&Job::Worksheet { exercise, lang: language(lang), is_solved }).await {
-            Ok(JobResult::Worksheet(Ok(blocks))) => all.extend(blocks),
-            failed => return Err(found(failed).into_iter().map(|problem| problem.message).collect()),
-        }
-    }
-    Ok(all)
+    pub sheet: Option<Sheet>,
 }
 
 /// The two buttons. The sheet is outside the page's frame, and replaces it on paper.
 #[component(Print)]
-pub fn print(Props { ui, assignment }: &Props) -> Html {
-    let (t, sheet) = (ui.t, use_state(|| None::<(bool, Option<Result<Ptr<Vec<Block>>, String>>)>));
-    use_effect_with((*sheet).clone(), |sheet| {
-        if let Some((_, Some(Ok(_)))) = sheet {
+pub fn print(Props { ui, assignment, sheet }: &Props) -> Html {
+    let t = ui.t;
+    use_effect_with(sheet.clone(), |sheet| {
+        if let Some(Sheet::Ready(..)) = sheet {
             crate::host::timeout(0, || _ = gloo::utils::window().print()).forget();
         }
     });
     let button = |(name, label, is_solved)| {
-        let (sheet, assignment) = (sheet.setter(), assignment.clone());
-        let onclick = move |_| {
-            let (sheet, blocks) = (sheet.clone(), lay_out(assignment.clone(), t.0, is_solved));
-            sheet.set(Some((is_solved, None)));
-            wasm_bindgen_futures::spawn_local(async move {
-                sheet.set(Some((is_solved, Some(blocks.await.map(Ptr::new)))))
-            });
-        };
+        let onclick = ui.on(EditorIntent::Print(assignment.clone(), is_solved));
         html! { <button class="button small" data-do={name} {onclick}>{ t.s(label) }</button> }
     };
-    let status = match &*sheet {
-        Some((is_key, Some(Ok(blocks)))) => {
+    let status = match sheet {
+        Some(Sheet::Ready(blocks, is_key)) => {
             let all = blocks.iter().map(|each| block(ui, each, *is_key));
             create_portal(
                 html! { <div class="worksheet print-only">{ for all }</div> },
                 gloo::utils::body().into(),
             )
         }
-        Some((_, Some(Err(reason)))) => html! { <code class="bad" lang="en">{ reason }</code> },
-        Some(_) => t.s(msg::PRINT_PREPARING).into(),
+        Some(Sheet::Failed(reason)) => html! { <code class="bad" lang="en">{ reason }</code> },
+        Some(Sheet::Preparing) => t.s(msg::PRINT_PREPARING).into(),
         None => Html::default(),
     };
     let buttons = [("print-worksheet", msg::PRINT_WORKSHEET, false), ("print-key", msg::PRINT_KEY, true)];

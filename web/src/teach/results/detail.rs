@@ -8,9 +8,10 @@ use yew::prelude::*;
 use super::{Props, table};
 use crate::components::glossary::Glossary;
 use crate::components::lesson::text;
+use crate::state::page::EditorIntent;
+use crate::state::teach::Replaying;
 use crate::state::teach::class::Class;
 use crate::state::teach::results::Entry;
-use crate::teach::replay;
 
 /// The number of a learner's actions that are listed.
 const LAST_ACTIONS: usize = 5;
@@ -25,7 +26,8 @@ fn open(props: &Props, entry: &Entry, step: usize, named: bool) -> Callback<Mous
     let learner = named.then(|| entry.name().to_owned());
     Callback::from(move |_| {
         if let Some((replay, exercise)) = &work {
-            replay::start(&ui, exercise, learner.clone(), replay.clone(), step);
+            let replaying = Replaying { learner: learner.clone(), replay: replay.clone() };
+            ui.dispatch(EditorIntent::Replay(exercise.clone(), replaying, step));
         }
     })
 }

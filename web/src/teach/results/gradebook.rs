@@ -49,7 +49,7 @@ fn cell(t: T, cell: &Cell) -> Html {
 
 /// Renders the summary and the table. A click on a score opens its result, which is one of `entries`.
 pub fn render(props: &Props, book: &Gradebook, entries: &std::rc::Rc<Vec<Entry>>) -> Html {
-    let (t, dispatcher, entries) = (props.ui.t, props.results.dispatcher(), entries.clone());
+    let (t, dispatcher, entries) = (props.ui.t, props.ui.dispatcher.clone(), entries.clone());
     let onclick = move |click: MouseEvent| {
         let index =
             click.target_dyn_into::<web_sys::Element>().and_then(|e| e.get_attribute("value")?.parse().ok());

@@ -1,4 +1,4 @@
-//! Class results: grades the dropped result files in the background, and shows them by learner and by question.
+//! Class results: shows the dropped result files by learner and by question.
 
 mod detail;
 mod gradebook;
@@ -7,16 +7,16 @@ mod table;
 use std::rc::Rc;
 
 use i18n::{Msg, msg, say};
-use protocol::teach::{Job, MarkingSchemes, table::csv};
+use protocol::teach::table::csv;
 use yew::prelude::*;
 
 use super::library;
-use crate::actions::lesson;
 use crate::components::lesson::text::plain;
-use crate::host::{self, files, jobs};
+use crate::host::files;
+use crate::state::Ptr;
+use crate::state::page::FileIntent;
 use crate::state::teach::class::{Class, classes};
 use crate::state::teach::results::{Action, Entry, Results, gradebook, rows};
-use crate::store::Handle;
 use crate::ui::{Icon, Seg, Ui, icon};
 
 /// The steps that lead to results, which are shown until there are some.
@@ -25,41 +25,14 @@ const HOW_TO: [Msg; 3] = [msg::RESULTS_HOW_WRITE, msg::RESULTS_HOW_SOLVE, msg::R
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub results: Handle<Results>,
+    pub results: Ptr<Results>,
     pub narrow: bool,
     /// The tabs of the teacher's tools.
     pub children: Html,
 }
 
-/// Queues a job for each file that needs one.
-#[hook]
-fn use_grading(ui: &Ui, results: &Handle<Results>) {
-    let (lang, results) = (lesson::language(ui.t.0), results.clone());
-    let (files, dispatcher) = (results.unqueued(), results.dispatcher());
-    // This or another tab may have handed out an exercise since the last files were added.
-    use_effect_with(results.progress().1, move |_| dispatcher.dispatch(Action::Library(library::all())));
-    let ids: Vec<_> = files.iter().map(|file| file.id).collect();
-    use_effect_with((ids, results.library.clone()), move |(ids, assigned)| {
-        if ids.is_empty() || *assigned != library::all() {
-            return;
-        }
-        results.dispatch(Action::Queued(ids.clone()));
-        lesson::load(move |built_in| {
-            let exercises = Rc::new(MarkingSchemes { assigned: results.library.clone(), built_in });
-            for file in files {
-                let job = Job::Grade { file: file.bytes.to_vec(), exercises: (*exercises).clone(), lang };
-                let (dispatcher, exercises) = (results.dispatcher(), exercises.clone());
-                jobs::run(&job, move |outcome| {
-                    dispatcher.dispatch(Action::Graded(file.id, outcome, exercises))
-                });
-            }
-        });
-    });
-}
-
 #[component(ClassResults)]
 pub fn class_results(props: &Props) -> Html {
-    use_grading(&props.ui, &props.results);
     let (t, results) = (props.ui.t, &props.results);
     let entries = Rc::new(results.entries());
     let book = gradebook(&entries);
@@ -76,18 +49,18 @@ pub fn class_results(props: &Props) -> Html {
         .copied();
     let refused: Vec<&Entry> = entries.iter().filter(|entry| entry.grade.refused.is_some()).collect();
     let (graded, all) = results.progress();
-    let exported = entries.clone();
+    let (exported, ui) = (entries.clone(), props.ui.clone());
     let export = move |_| {
         let (name, text) = match shows_book {
             true => ("gradebook.csv", gradebook(&exported).csv()),
             false => ("results.csv", csv(&rows(&exported))),
         };
         // Without a byte order mark, Excel does not read the file as UTF-8.
-        host::download(name, format!("\u{feff}{text}").as_bytes());
+        ui.dispatch(FileIntent::SaveText(name.into(), format!("\u{feff}{text}")));
     };
-    let dispatcher = results.dispatcher();
+    let dispatcher = props.ui.dispatcher.clone();
     let choose = move |index| dispatcher.dispatch(Action::Gradebook(index == 0));
-    let dispatcher = results.dispatcher();
+    let dispatcher = props.ui.dispatcher.clone();
     let ondrop = move |e: DragEvent| {
         let dispatcher = dispatcher.clone();
         files::read_class_drop(&e, move |files| dispatcher.dispatch(Action::Add(files)));
@@ -194,7 +167,7 @@ fn exercise_select(props: &Props, classes: &[Class], chosen: usize) -> Html {
         }
     };
     let options: Html = classes.iter().enumerate().map(option).collect();
-    let dispatcher = props.results.dispatcher();
+    let dispatcher = props.ui.dispatcher.clone();
     let onchange = move |e: Event| {
         if let Some((id, digest)) =
             keys.get(e.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index() as usize)
@@ -212,18 +185,15 @@ fn exercise_select(props: &Props, classes: &[Class], chosen: usize) -> Html {
 fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
     let t = ui.t;
     let choose = |folder: bool| {
-        let dispatcher = results.dispatcher();
+        let dispatcher = ui.dispatcher.clone();
         move |_| {
             let dispatcher = dispatcher.clone();
             files::choose_class(folder, move |files| dispatcher.dispatch(Action::Add(files)));
         }
     };
     let (graded, all) = results.progress();
-    let dispatcher = results.dispatcher();
-    let clear = move |_| {
-        files::clear_class();
-        dispatcher.dispatch(Action::Clear);
-    };
+    let dispatcher = ui.dispatcher.clone();
+    let clear = move |_| dispatcher.dispatch(Action::Clear);
     html! {
         <div class="drop-area">
             <span class="spacer">

@@ -66,7 +66,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
     let has_status = class.entries.iter().any(|entry| !entry.flags().is_empty());
     let row = |entry: &&Entry| {
         let (met, all) = entry.grade.goals();
-        let (dispatcher, id) = (props.results.dispatcher(), entry.id);
+        let (dispatcher, id) = (props.ui.dispatcher.clone(), entry.id);
         let is_selected = selected.is_some_and(|selected| selected.id == id);
         html! {
             <key={format!("{id:?}")}>

@@ -117,8 +117,8 @@ pub fn blocks(props: &Props) -> Html {
     };
     let onkeydown = {
         let (cursor, link, value, plain, page) =
-            (cursor.clone(), props.ui.highlight.clone(), v.clone(), props.plain, props.rows * row_bytes);
-        let view = props.ui.view.clone();
+            (cursor.clone(), props.ui.dispatcher.clone(), v.clone(), props.plain, props.rows * row_bytes);
+        let view = props.ui.dispatcher.clone();
         Callback::from(move |e: KeyboardEvent| {
             if e.alt_key() || e.ctrl_key() || e.meta_key() {
                 return;
@@ -135,10 +135,10 @@ pub fn blocks(props: &Props) -> Html {
                 "Home" => 0,
                 "End" => len,
                 "Enter" => {
-                    view.dispatch(ViewAction::Byte(here as u32));
                     if let Some(path) = field_at(layer, &value.fields, here) {
                         link.dispatch(HighlightAction::Toggle(path));
                     }
+                    view.dispatch(ViewAction::Byte(here as u32));
                     e.prevent_default();
                     return;
                 }
@@ -159,19 +159,20 @@ pub fn blocks(props: &Props) -> Html {
             Some(field_at(layer, &value.fields, byte))
         }
     };
-    let (link, over) = (props.ui.highlight.clone(), under.clone());
+    let (link, over) = (props.ui.dispatcher.clone(), under.clone());
     let onmousemove = Callback::from(move |e| {
         over(&e).into_iter().for_each(|path| link.dispatch(HighlightAction::Hover(path)))
     });
-    let link = props.ui.highlight.clone();
-    let (place, view) = (cursor.setter(), props.ui.view.clone());
+    let link = props.ui.dispatcher.clone();
+    let (place, view) = (cursor.setter(), props.ui.dispatcher.clone());
     let onclick = Callback::from(move |e| {
+        under(&e).flatten().into_iter().for_each(|path| link.dispatch(HighlightAction::Toggle(path)));
+        // A byte is also in a field, so it is selected last.
         if let Some((byte, hidden)) = byte_under_pointer(&e) {
             let byte = (byte - if hidden { shift } else { 0 }).min(len.saturating_sub(1));
             place.set(Some(byte));
             view.dispatch(ViewAction::Byte(byte as u32));
         }
-        under(&e).flatten().into_iter().for_each(|path| link.dispatch(HighlightAction::Toggle(path)));
     });
     let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;

@@ -109,7 +109,7 @@ pub fn use_outline(ui: &Ui, shown: Option<(Ptr<Value>, usize)>, flipped: Option<
         wanted.into_iter().for_each(|index| next.select(nodes, index));
         move |(id, owner)| id.iter().for_each(|_| setter.set(Some((owner.clone(), next.clone()))))
     });
-    let (link, setter) = (ui.highlight.clone(), saved.setter());
+    let (link, setter) = (ui.dispatcher.clone(), saved.setter());
     let act = use_callback(
         (shown.clone(), owner, folding.clone()),
         move |(index, gesture): (usize, Gesture), (shown, owner, folding)| {
@@ -156,7 +156,7 @@ pub fn explained(Props { ui, outline }: &Props) -> Html {
     let selected = outline.selected().map(|node| (node.id.clone(), node.range.start));
     let size = use_size(&pane);
     use_effect_with((pane.clone(), selected, size), |(pane, ..)| pane.cast().iter().for_each(show_selected));
-    let (link, is_text) = (ui.highlight.clone(), layer.form == Form::Json);
+    let (link, is_text) = (ui.dispatcher.clone(), layer.form == Form::Json);
     let titles: &[_] = match is_text {
         true => &[msg::BYTES_OFFSET, msg::BYTES_JSON],
         false => &[msg::BYTES_OFFSET, msg::TREE_FIELD, msg::TREE_BYTES, msg::BYTES_MEANING],
@@ -236,7 +236,7 @@ fn row_view(props: &RowProps) -> Html {
     let (node, mark) = (&layer.outline[row.index], props.marked.then_some("highlighted"));
     let (is_open, is_text) = (row.open == Some(true), layer.form == Form::Json);
     let is_prefix = matches!(node.kind, NodeKind::Prefix(_) | NodeKind::Iv | NodeKind::Nonce);
-    let (link, path) = (props.ui.highlight.clone(), field(node).filter(|_| !is_open));
+    let (link, path) = (props.ui.dispatcher.clone(), field(node).filter(|_| !is_open));
     let is_damaged = node.is_damage() || props.flipped;
     let (click, name) = ((row.index, Gesture::activating(row)), words::name(t, node));
     let piece = |(kind, text): (&SegmentKind, String)| {

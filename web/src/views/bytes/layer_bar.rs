@@ -32,7 +32,7 @@ pub fn of_value(ui: &Ui, cluster: &Cluster, value: &Value, shown: Level) -> Html
             Level::Value => (msg::INSPECTOR_VALUE, None),
             Level::Decrypted => (msg::BYTES_PLAIN, None),
         };
-        let view = ui.view.clone();
+        let view = ui.dispatcher.clone();
         let select = Callback::from(move |_| view.dispatch(ViewAction::Bytes(BytesAction::Level(level))));
         crumb(t.s(name), detail.unwrap_or_default(), Some(level == shown), select)
     };
@@ -70,7 +70,7 @@ pub fn note(ui: &Ui, cluster: &Cluster, value: &Value, shown: Level) -> Html {
 pub fn of_request(ui: &Ui, path: &Path, shown: Option<SpanId>) -> Html {
     let t = ui.t;
     let stage = |(phase, span)| {
-        let view = ui.view.clone();
+        let view = ui.dispatcher.clone();
         let select = Callback::from(move |_| view.dispatch(ViewAction::Bytes(BytesAction::Span(Some(span)))));
         let report = path.explanation.phase(phase).filter(|report| report.failure.is_none());
         let label = report.map(|report| i18n::conclusion::label(t, report)).unwrap_or_default();

@@ -13,7 +13,7 @@ use std::rc::Rc;
 use i18n::headline::{self, Headline, Tone};
 use i18n::{T, key_text, msg, num, say};
 use protocol::lesson::BytesTab;
-use protocol::query::{Cluster, DecodeStage, DecryptHint, Form, Key, KeyQuery, Path, Step, Stride, Value};
+use protocol::query::{Cluster, DecodeStage, DecryptHint, Form, Key, KeyQuery, Path, Step, Value};
 use protocol::{SpanId, ViewKind};
 use yew::prelude::*;
 
@@ -26,8 +26,8 @@ use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer, unknown_fields};
 use crate::components::size::Size;
 use crate::components::view_layout::{MIN_DETAIL_HEIGHT, MenuItem, ViewLayout};
+use crate::effects::query::{self, use_query};
 use crate::highlight::use_highlight;
-use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::components::cells::first_byte;
 use crate::state::highlight::Highlight;
@@ -59,8 +59,6 @@ pub struct Props {
     pub span: Option<SpanId>,
     /// Whether stored values come from a database file.
     pub read_only: bool,
-    pub paused: bool,
-    pub stride: Stride,
 }
 
 impl Props {
@@ -112,8 +110,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let tamper = current.map(|(key_name, value)| {
         let (key, open) = (key_text(&key_name), is_tampering.setter());
         let (ui, close) = (ui.clone(), move |()| open.set(false));
-        let Props { hex, paused, stride, .. } = *props;
-        html! { <TamperPanel {key} {ui} {key_name} {value} {hex} {paused} {stride} {close} /> }
+        html! { <TamperPanel {key} {ui} {key_name} {value} hex={props.hex} {close} /> }
     });
     let (effect, form) = match props.value.as_ref().and_then(|value| value.tampered) {
         Some(_) => (tamper.filter(|_| ui.parts.headline), None),
@@ -122,7 +119,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let explains =
         |outline: &&Outline| outline.selected().is_some() || !props.hex && outline.layer().total > 0;
     let detail = outline.as_ref().filter(explains).map(|outline| node_panel(ui, outline, &highlight));
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     let choose = move |i: usize| {
         view.dispatch(ViewAction::Bytes(BytesAction::Tab([BytesTab::Explained, BytesTab::Hex][i])))
     };
@@ -187,7 +184,7 @@ fn menu(
     is_tampering: Option<&UseStateHandle<bool>>,
 ) -> Vec<MenuItem> {
     let source = |subject: Subject| {
-        let view = props.ui.view.clone();
+        let view = props.ui.dispatcher.clone();
         let choose =
             Callback::from(move |()| view.dispatch(ViewAction::Bytes(BytesAction::Subject(subject))));
         let is_on = Some(subject == props.subject);
@@ -208,7 +205,7 @@ fn menu(
         items.push(toggle(Tool::Chooser, "stages", msg::BYTES_STAGES, has_stages));
     }
     if let Some((key, _)) = props.value.as_ref().and_then(|value| value.newer.clone()) {
-        let (view, stored) = (props.ui.view.clone(), source(Subject::Stored));
+        let (view, stored) = (props.ui.dispatcher.clone(), source(Subject::Stored));
         let choose = stored.choose.reform(move |()| {
             view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
         });
@@ -305,7 +302,7 @@ fn nothing(props: &Props, history: Option<&Key>) -> Html {
             Html::default()
         }
         (Subject::Stored, None) => {
-            let view = props.ui.view.clone();
+            let view = props.ui.dispatcher.clone();
             let onclick = move |_| view.dispatch(ViewAction::Show(ViewKind::Keys));
             html! {
                 <p class="ink2">
@@ -321,7 +318,7 @@ fn nothing(props: &Props, history: Option<&Key>) -> Html {
 /// Renders a link to the tombstone that makes a key absent.
 fn tombstone_link(props: &Props, key: &Key) -> Option<Html> {
     let row = key.history.iter().rfind(|row| props.revision.is_none_or(|at| row.mod_revision <= at))?;
-    let (view, revision) = (props.ui.view.clone(), (row.version == 0).then_some(row.mod_revision)?);
+    let (view, revision) = (props.ui.dispatcher.clone(), (row.version == 0).then_some(row.mod_revision)?);
     let onclick = move |_| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
     Some(html! {
         <button class="link" {onclick}>{ say!(props.ui.t, msg::BYTES_SHOW_TOMBSTONE, revision) }</button>

@@ -6,9 +6,9 @@ use protocol::query::outline::{NodeKind, Segment, SegmentKind};
 use yew::prelude::*;
 
 use super::explained::Outline;
-use crate::actions::changes;
 use crate::components::origin::origin_key;
 use crate::state::highlight::Highlight;
+use crate::state::page::SteppingIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::parts::Tool;
 use crate::ui::{Ui, hex_text};
@@ -28,13 +28,14 @@ pub fn node_panel(ui: &Ui, outline: &Outline, highlight: &Highlight) -> Html {
         };
     };
     let is_marked = outline.is_marked(highlight, node);
-    let step = outline.value.trace.filter(|_| ui.parts.offers(Tool::Suggestions)).map(|trace| {
-        let ui = ui.clone();
-        move |_| changes::step_through(&ui, trace)
-    });
+    let step = outline
+        .value
+        .trace
+        .filter(|_| ui.parts.offers(Tool::Suggestions))
+        .map(|trace| ui.on(SteppingIntent::StepThrough(trace)));
     let segment = |segment: &Segment| {
         let ((name, detail), view, offset) =
-            (words::segment(t, node, segment), ui.view.clone(), segment.range.start);
+            (words::segment(t, node, segment), ui.dispatcher.clone(), segment.range.start);
         let (class, end) = match segment.kind {
             SegmentKind::Value => (Some("value"), u32::MAX),
             _ => (None, offset + 4),

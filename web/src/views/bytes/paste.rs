@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::actions::upload;
 use crate::components::text_field::TextField;
+use crate::components::upload;
 use crate::host;
 use crate::state::components::files::upload::Target;
 use crate::state::view::{DecoderInput, ViewAction};
@@ -28,13 +28,13 @@ pub struct Props {
 pub fn decoder_form(props: &Props) -> Html {
     let (ui, t) = (&props.ui, props.ui.t);
     let on_input = |action: fn(String) -> DecoderAction| {
-        let view = ui.view.clone();
+        let view = ui.dispatcher.clone();
         move |e: InputEvent| view.dispatch(ViewAction::Bytes(BytesAction::Decoder(action(typed(&e)))))
     };
     let write = on_input(|text| DecoderAction::Data(text.as_bytes().into()));
     let (key, config) = (on_input(DecoderAction::Key), on_input(DecoderAction::Config));
     // A long paste bypasses the text area.
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     let paste = move |e: Event| {
         let data = host::pasted(&e);
         if data.len() > MAX_SHOWN {

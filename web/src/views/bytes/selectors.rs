@@ -44,7 +44,7 @@ fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
 
 /// Renders the selector of the request's stage.
 pub fn request(props: &Props) -> Html {
-    let (t, view, shown) = (props.ui.t, props.ui.view.clone(), &props.path.request);
+    let (t, view, shown) = (props.ui.t, props.ui.dispatcher.clone(), &props.path.request);
     if shown.trace == 0 {
         return Html::default();
     }
@@ -89,7 +89,7 @@ pub fn fixed(props: &Props) -> Html {
 /// Renders the selectors for the key and its revision.
 pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) -> Html {
     let t = props.ui.t;
-    let view = props.ui.view.clone();
+    let view = props.ui.dispatcher.clone();
     let key = Callback::from(move |e: Event| {
         if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
             let text = input.value();
@@ -97,13 +97,13 @@ pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) 
             view.dispatch(ViewAction::Keys(KeysAction::Select(key)));
         }
     });
-    let view = props.ui.view.clone();
+    let view = props.ui.dispatcher.clone();
     let at = Callback::from(move |e: Event| {
         if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
             view.dispatch(ViewAction::Keys(KeysAction::Revision(select.value().parse().ok())));
         }
     });
-    let view = props.ui.view.clone();
+    let view = props.ui.dispatcher.clone();
     let typing = Callback::from(move |e| view.dispatch(ViewAction::Keys(KeysAction::Typing(typed(&e)))));
     let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
     let history = history.filter(|k| Some(k.key.as_slice()) == props.key_name.as_deref());

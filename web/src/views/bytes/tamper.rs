@@ -2,15 +2,14 @@
 
 use std::rc::Rc;
 
-use protocol::query::{Layer, Role, Stride, TamperEffect, Value};
-use protocol::{Tamper, ViewKind};
+use protocol::Tamper;
+use protocol::query::{Layer, Role, TamperEffect, Value};
 use yew::prelude::*;
 
-use crate::actions::{apply, encrypt};
 use crate::components::text_field::TextField;
 use crate::dom;
 use crate::state::Ptr;
-use crate::state::view::ViewAction;
+use crate::state::page::{ClusterIntent, CommandIntent};
 use crate::state::views::bytes::rows::node_at;
 use crate::state::views::parts::Tool;
 use crate::ui::{Ui, typed};
@@ -23,8 +22,6 @@ pub struct Props {
     pub value: Ptr<Value>,
     /// Whether the offsets on screen are hexadecimal.
     pub hex: bool,
-    pub paused: bool,
-    pub stride: Stride,
     pub close: Callback<()>,
 }
 
@@ -77,25 +74,21 @@ fn explanation(effect: TamperEffect) -> Msg {
 /// Renders the form as a detail, or else what has been done to the value as a note.
 #[component(TamperPanel)]
 pub fn tamper_panel(props: &Props) -> Html {
-    let (t, value, paused) = (props.ui.t, &props.value, props.paused);
+    let (t, value) = (props.ui.t, &props.value);
     let (typed_offset, typed_other) = (use_state(|| None::<String>), use_state(|| None::<String>));
     // The last layer is the backend row, which contains the stored value.
     let Some(layer) = value.layers.iter().nth_back(1) else { return Html::default() };
     let send = |tamper: Option<Tamper>| {
+        let ui = props.ui.clone();
         move |_| {
             // The button is about to disappear.
             dom::focus("#region-main");
-            tamper.clone().into_iter().for_each(|tamper| encrypt::tamper(tamper, paused));
+            tamper.clone().into_iter().for_each(|tamper| ui.dispatch(ClusterIntent::Tamper(tamper)));
         }
     };
     if let Some(effect) = value.tampered {
-        let (ui, stride) = (props.ui.clone(), props.stride);
-        let step_read = value.read_command.clone().map(|command| {
-            move |_| {
-                ui.view.dispatch(ViewAction::Show(ViewKind::Overview));
-                apply::step_through(&ui, &command, !paused, stride);
-            }
-        });
+        let step_read =
+            value.read_command.clone().map(|command| props.ui.on(CommandIntent::StepThrough(command)));
         let done = value
             .flipped
             .map_or_else(|| t.s(msg::TAMPER_DONE).into(), |offset| location(t, layer, offset, props.hex));

@@ -6,12 +6,12 @@ use protocol::explanation::changes::{Detail, Reason, Verb, Write};
 use protocol::lesson::Part;
 use yew::prelude::*;
 
-use crate::actions::changes;
 use crate::components::diff::comparison;
 use crate::components::size::use_size;
 use crate::components::writer::sign;
 use crate::evidence::Item;
 use crate::highlight::other_object;
+use crate::state::page::SteppingIntent;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::state::views::parts::Tool;
@@ -38,13 +38,14 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
             <button
                 class="button small"
                 data-do="step-write"
-                onclick={move |_| changes::step_through(&ui, trace)}
+                onclick={ui.on(SteppingIntent::StepThrough(trace))}
             >
                 { t.s(key) }
             </button>
         }
     });
-    let (view, key, revision) = (ui.view.clone(), detail.key.clone(), detail.stored.map(|_| write.revision));
+    let (view, key, revision) =
+        (ui.dispatcher.clone(), detail.key.clone(), detail.stored.map(|_| write.revision));
     let has_old_object =
         !write.target.kind.is_empty() && matches!(detail.comparison, Some(Comparison::Diff(_)));
     let can_restore = write.verb == Verb::Deleted && has_old_object && !ui.in_lesson();
@@ -178,7 +179,7 @@ fn joined(text: &str) -> String {
 }
 
 fn link(ui: &Ui, write: &Write, has_other_causes: bool) -> Html {
-    let (select, text) = (changes::on_click(ui, ChangesAction::Select(write.id)), words::brief(ui.t, write));
+    let (select, text) = (ui.on(ChangesAction::Select(write.id)), words::brief(ui.t, write));
     // The link is about to be replaced.
     let onclick = select.reform(|e| {
         crate::dom::focus(".write-body");

@@ -5,10 +5,9 @@ use protocol::explanation::changes::{Arrow, Figure, Health, Mark, Objects, Row, 
 use protocol::query::ChangesFigureQuery;
 use yew::prelude::*;
 
-use crate::actions::changes;
 use crate::components::size::Size;
 use crate::components::writer::sign;
-use crate::query::use_query;
+use crate::effects::query::use_query;
 use crate::state::views::changes::ChangesAction;
 use crate::state::views::changes::arrow::{Curve, Point};
 use crate::state::views::changes::grid::{Form, Grid, HEAD, MARGIN};
@@ -139,7 +138,7 @@ fn name(ui: &Ui, Row { objects, depth, is_open, toggle, .. }: &Row) -> Html {
     let Some(toggle) = toggle else {
         return html! { <span class="lane-name" {style} {title}>{ text }</span> };
     };
-    let onclick = changes::on_click(ui, ChangesAction::Focus(*toggle));
+    let onclick = ui.on(ChangesAction::Focus(*toggle));
     html! {
         <button class="lane-name" {style} {title} aria-expanded={is_open.to_string()} {onclick}>
             { icon(if *is_open { Icon::ChevronDown } else { Icon::ChevronRight }) }
@@ -163,7 +162,7 @@ fn write(ui: &Ui, mark: &Mark, selected: Option<usize>) -> Html {
             aria-label={label}
             aria-pressed={selected.is_some().to_string()}
             tabindex={if selected.is_some() { "0" } else { "-1" }}
-            onclick={changes::on_click(ui, ChangesAction::Select(next))}
+            onclick={ui.on(ChangesAction::Select(next))}
         >
             if mark.shape == Shape::Refused {
                 <span class="writer refused">{ icon(Icon::X) }{ count }</span>

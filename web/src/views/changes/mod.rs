@@ -15,11 +15,11 @@ use self::detail::DetailPanel;
 use self::figure::WriteFigure;
 use self::pause::{PauseMenu, stopped};
 use self::table::Table;
-use crate::actions::command;
 use crate::components::size::Size;
 use crate::components::view_layout::{MenuItem, ViewLayout};
-use crate::query::use_query;
+use crate::effects::query::use_query;
 use crate::state::Ptr;
+use crate::state::page::CommandIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::changes::ChangesAction;
 use crate::state::views::parts::Tool;
@@ -38,7 +38,6 @@ pub struct Props {
     /// Whether real programs can have written.
     pub connected: bool,
     pub table: bool,
-    pub paused: bool,
 }
 
 #[component(ChangesView)]
@@ -51,7 +50,7 @@ pub fn changes_view(props: &Props) -> Html {
         cursor: changes.cursor,
         scope: changes.totals.map(|totals| totals.scope),
     });
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     use_effect_with(loaded, move |loaded| {
         loaded.iter().for_each(|loaded| view.dispatch(ViewAction::Changes(*loaded)));
     });
@@ -98,7 +97,7 @@ fn figure(props: &Props, selection: Selection, changes: Ptr<Changes>) -> Callbac
 
 /// Says why there is no figure, unless the headline does.
 fn nothing(props: &Props, changes: &Changes) -> Html {
-    let (t, parts, paused) = (props.ui.t, &props.ui.parts, props.paused);
+    let (ui, t, parts) = (&props.ui, props.ui.t, &props.ui.parts);
     let example = if props.has_api_server { EXAMPLE } else { ETCD_EXAMPLE };
     let content = match (changes.totals, &parts.subject) {
         (Some(_), Some(key)) => html! { say!(t, msg::CHANGES_SUBJECT_NONE, key) },
@@ -111,7 +110,7 @@ fn nothing(props: &Props, changes: &Changes) -> Html {
                 <button
                     class="button"
                     data-do="changes-example"
-                    onclick={move |_| command::run(example, paused)}
+                    onclick={ui.on(CommandIntent::Run(example.into()))}
                 >
                     <code lang="en">{ example }</code>
                 </button>
@@ -123,7 +122,8 @@ fn nothing(props: &Props, changes: &Changes) -> Html {
 
 fn menu(Props { ui, table, .. }: &Props, changes: &Changes) -> Vec<MenuItem> {
     let has_all = changes.totals.is_some_and(|totals| totals.scope == Scope::Everything);
-    let (view, scope) = (ui.view.clone(), ChangesAction::Scope((!has_all).then_some(Scope::Everything)));
+    let (view, scope) =
+        (ui.dispatcher.clone(), ChangesAction::Scope((!has_all).then_some(Scope::Everything)));
     let all_writes = MenuItem {
         tool: Tool::AllWrites,
         name: "all-writes",

@@ -5,7 +5,6 @@ use protocol::explanation::changes::Changes;
 use protocol::query::{Cluster, Process};
 use yew::prelude::*;
 
-use crate::actions::cluster;
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::Ptr;
 use crate::state::views::parts::Tool;
@@ -43,10 +42,10 @@ fn toggle(t: T, Process { name, alive, paused, .. }: &Process) -> (Fault, String
 pub fn pause_menu(Props { ui, cluster, names }: &Props) -> Html {
     let MenuHandle { root, button, open, close, onkeydown } = use_menu(".pause-menu button");
     let item = |process: &Process| {
-        let ((fault, label), close) = (toggle(ui.t, process), close.clone());
+        let ((fault, label), close, ui) = (toggle(ui.t, process), close.clone(), ui.clone());
         let onclick = move |_| {
             close.emit(());
-            cluster::inject(fault.clone());
+            ui.dispatch(fault.clone());
         };
         html! { <li><button data-menu={process.name.clone()} {onclick}>{ label }</button></li> }
     };
@@ -73,10 +72,7 @@ pub fn stopped(ui: &Ui, cluster: &Cluster, changes: &Changes) -> Html {
             Some(host) => (Fault::StartHost { host: host.name.clone() }, t.s(msg::HOST_START).into()),
             None => toggle(t, process),
         };
-        let onclick = move |_| {
-            crate::dom::focus("[data-do=pause-menu]");
-            cluster::inject(fault.clone());
-        };
+        let onclick = ui.on(fault).reform(|_| crate::dom::focus("[data-do=pause-menu]"));
         html! {
             <p>
                 <b>{ i18n::changes::idle(t, changes, &process.name, process.alive) }</b>

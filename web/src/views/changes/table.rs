@@ -4,7 +4,6 @@ use i18n::msg;
 use protocol::explanation::changes::{Changes, Listed};
 use yew::prelude::*;
 
-use crate::actions::changes;
 use crate::state::Ptr;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
@@ -32,7 +31,7 @@ pub fn table(Props { ui, changes, height }: &Props) -> Html {
             <tr
                 key={write.id}
                 class={classes!(on.then_some("selected-row"), is_waiting.then_some("waiting"))}
-                onclick={changes::on_click(ui, ChangesAction::Select(write.id))}
+                onclick={ui.on(ChangesAction::Select(write.id))}
             >
                 <td class="numeric">
                     <button
@@ -50,7 +49,7 @@ pub fn table(Props { ui, changes, height }: &Props) -> Html {
         }
     };
     let page = |id: Option<u64>, key| {
-        let onclick = changes::on_click(ui, ChangesAction::Select(id?));
+        let onclick = ui.on(ChangesAction::Select(id?));
         Some(html! { <button class="link" {onclick}>{ t.s(key) }</button> })
     };
     html! {

@@ -7,9 +7,9 @@ use protocol::query::encryption::Encryption;
 use yew::prelude::*;
 
 use super::servers::restart_note;
-use crate::actions::encrypt;
 use crate::components::text_field::TextField;
-use crate::query::use_query;
+use crate::effects::query::use_query;
+use crate::state::page::ClusterIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::EncryptionAction;
 use crate::state::views::encryption::configuration::prefixes;
@@ -33,16 +33,16 @@ pub fn configuration_in_force(Props { ui }: &Props) -> Html {
 }
 
 /// Renders the file, or the `draft` while it is edited, with the buttons that apply it.
-pub fn editor(ui: &Ui, e: &Encryption, draft: &Option<Rc<str>>, paused: bool) -> Html {
+pub fn editor(ui: &Ui, e: &Encryption, draft: &Option<Rc<str>>) -> Html {
     let t = ui.t;
     let enabled = !e.text.is_empty();
-    let (view, text) = (ui.view.clone(), draft.is_none().then(|| Rc::from(e.text.as_str())));
+    let (view, text) = (ui.dispatcher.clone(), draft.is_none().then(|| Rc::from(e.text.as_str())));
     let toggle_edit = move |_| view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(text.clone())));
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     let oninput =
         move |e| view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(Some(typed(&e).into()))));
     let apply = |config: Option<Rc<str>>, server| {
-        move |_| encrypt::configure(config.as_deref().map(str::to_string), server, paused)
+        ui.on(ClusterIntent::Encrypt(config.as_deref().map(str::to_string), server))
     };
     let (server, target) = (&ui.server, ui.server.encryption_target());
     html! {

@@ -46,7 +46,7 @@ fn row(ui: &Ui, s: &StoredValues, rest: &str) -> Html {
         StoredState::Unserved => ("warn", "○ ", msg::ENCRYPTION_UNSERVED),
         StoredState::Unreadable => ("bad", "✕ ", msg::ENCRYPTION_UNREADABLE),
     };
-    let (view, key) = (ui.view.clone(), s.key.clone());
+    let (view, key) = (ui.dispatcher.clone(), s.key.clone());
     let open = Callback::from(move |_: MouseEvent| {
         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
         view.dispatch(ViewAction::Show(ViewKind::Keys));

@@ -38,7 +38,7 @@ pub fn key_picker(props: &Props) -> Html {
             }
         }
     });
-    let view = props.ui.view.clone();
+    let view = props.ui.dispatcher.clone();
     let select = Callback::from(move |action| view.dispatch(ViewAction::Encryption(action)));
 
     if !*searching {

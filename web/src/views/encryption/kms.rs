@@ -5,7 +5,7 @@ use protocol::query::encryption::{Encryption, Kek, KekState, Kms, KmsProvider};
 use yew::prelude::*;
 
 use super::servers::restart_note;
-use crate::actions::{apply, command, encrypt};
+use crate::state::page::{ClusterIntent, CommandIntent};
 use crate::state::views::encryption::rewrite_command;
 use crate::state::views::parts::Tool;
 use crate::ui::Ui;
@@ -15,13 +15,13 @@ use i18n::{T, duration, msg, num, say};
 const DELAYS: [u64; 3] = [0, 1, 5];
 
 /// Renders a button that types a command.
-fn command(name: &'static str, label: String, command: String, paused: bool) -> Html {
+fn command(ui: &Ui, name: &'static str, label: String, command: String) -> Html {
     html! {
         <button
             class="button small"
             data-do={name}
             title={command.clone()}
-            onclick={move |_| command::run(&command, paused)}
+            onclick={ui.on(CommandIntent::Run(command.clone()))}
         >
             { label }
         </button>
@@ -29,24 +29,21 @@ fn command(name: &'static str, label: String, command: String, paused: bool) -> 
 }
 
 /// Renders the plugin's state and controls, or a note if there is no plugin.
-pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
-    let (t, server, target) = (ui.t, ui.server.clone(), ui.server.encryption_target());
+pub fn panel(ui: &Ui, e: &Encryption) -> Html {
+    let (t, target) = (ui.t, ui.server.encryption_target());
     let Some(kms) = &e.kms else { return html! { <p class="pad ink2">{ t.s(msg::KMS_NONE) }</p> } };
     let (toggle, verb) = if kms.running { (msg::KMS_STOP, "stop") } else { (msg::KMS_START, "start") };
     let can_act = ui.parts.offers(Tool::Operations);
     let can_write =
         kms.providers.iter().all(|provider| provider.v1 || matches!(provider.seed, Some((_, 1..))));
     let rewrite = rewrite_command(&ui.server, e).filter(|_| can_write && !ui.in_challenge());
-    let wait = {
-        let ui = ui.clone();
-        move |_| apply::skip_minute(&ui, !paused)
-    };
+    let wait = ui.on(CommandIntent::SkipMinute);
     let delay = |seconds: u64| {
         let chosen = kms.delay == seconds * 1_000_000_000;
         html! {
             <button
                 aria-pressed={chosen.to_string()}
-                onclick={move |_| command::run(&format!("kms-plugin delay {seconds}s"), paused)}
+                onclick={ui.on(CommandIntent::Run(format!("kms-plugin delay {seconds}s")))}
             >
                 { format!("{seconds} s") }
             </button>
@@ -63,7 +60,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                         <button
                             class="button small"
                             data-do="kms-on"
-                            onclick={move |_| encrypt::configure(Some(config.clone()), target, paused)}
+                            onclick={ui.on(ClusterIntent::Encrypt(Some(config.clone()), target))}
                         >
                             { t.s(msg::KMS_ON) }
                         </button>
@@ -75,12 +72,12 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                             { t.s(msg::KMS_WAIT) }
                         </button>
                         if let Some(rewrite) = rewrite {
-                            { command("kms-rewrite", t.s(msg::KMS_REWRITE).into(), rewrite, paused) }
+                            { command(ui, "kms-rewrite", t.s(msg::KMS_REWRITE).into(), rewrite) }
                         }
                         <button
                             class="button small"
                             data-do="kms-restart"
-                            onclick={move |_| command::restart_server(&server, paused)}
+                            onclick={ui.on(ClusterIntent::RestartServer)}
                         >
                             { say!(t, msg::CACHE_RESTART, name = ui.server.name) }
                         </button>
@@ -103,13 +100,13 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                             <th>{ t.s(msg::START_STATE) }</th>
                         </tr>
                     </thead>
-                    <tbody>{ for kms.keys.iter().map(|key| kek(ui, kms, key, paused)) }</tbody>
+                    <tbody>{ for kms.keys.iter().map(|key| kek(ui, kms, key)) }</tbody>
                 </table>
                 if e.lost.is_none() { <p class="label warn">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p> }
                 if can_act {
                     <div class="row wrap">
-                        { command("kms-rotate", t.s(msg::KMS_ROTATE).into(), "kms-plugin rotate".into(), paused) }
-                        { command("kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}"), paused) }
+                        { command(ui, "kms-rotate", t.s(msg::KMS_ROTATE).into(), "kms-plugin rotate".into()) }
+                        { command(ui, "kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}")) }
                     </div>
                     <div class="row wrap">
                         <span>{ t.s(msg::KMS_DELAY) }</span>
@@ -155,7 +152,7 @@ fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
     }
 }
 
-fn kek(ui: &Ui, kms: &Kms, key: &Kek, paused: bool) -> Html {
+fn kek(ui: &Ui, kms: &Kms, key: &Kek) -> Html {
     let t = ui.t;
     let in_use =
         kms.providers.iter().any(|provider| provider.seed.as_ref().is_some_and(|(id, _)| *id == key.id));
@@ -182,7 +179,7 @@ fn kek(ui: &Ui, kms: &Kms, key: &Kek, paused: bool) -> Html {
                 <div class="row wrap">
                     { t.s(state) }
                     if key.state == KekState::Old && ui.parts.offers(Tool::Operations) {
-                        { command("kms-destroy", t.s(msg::KMS_DESTROY).into(), destroy, paused) }
+                        { command(ui, "kms-destroy", t.s(msg::KMS_DESTROY).into(), destroy) }
                     }
                 </div>
                 if let Some(warning) = warning { <p class="bad">{ warning }</p> }

@@ -17,11 +17,11 @@ use yew::prelude::*;
 
 pub use self::configuration::ConfigurationInForce;
 use self::value::StoredValue;
-use crate::actions::encrypt;
 use crate::components::size::Size;
 use crate::components::view_layout::{MenuItem, OpenTool, ViewLayout};
-use crate::query::use_query;
+use crate::effects::query::use_query;
 use crate::state::Ptr;
+use crate::state::page::ClusterIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::state::views::parts::Tool;
@@ -39,7 +39,6 @@ pub struct Props {
     pub selection: EncryptionSelection,
     /// What the followed command has written.
     pub written: Option<Written>,
-    pub paused: bool,
 }
 
 fn title(tab: EncryptionTab) -> Msg {
@@ -54,30 +53,31 @@ fn title(tab: EncryptionTab) -> Msg {
 #[component(EncryptionView)]
 pub fn encryption_view(props: &Props) -> Html {
     let Props { ui, cluster, selection, .. } = props;
-    let (t, tab, paused, target) = (ui.t, selection.tab, props.paused, ui.server.encryption_target());
+    let (t, tab, target) = (ui.t, selection.tab, ui.server.encryption_target());
     let encryption =
         use_query(Some(EncryptionQuery { draft: selection.draft.as_deref().map(String::from) })).found();
     // A new configuration ends the edit. Without any, the draft starts as an example.
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     use_effect_with(encryption.as_ref().map(|e| e.text.clone()), move |text| {
         if let Some(text) = text {
             view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(
-                text.is_empty().then(|| encrypt::EXAMPLE.into()),
+                text.is_empty().then(|| protocol::query::turn_on::EXAMPLE.into()),
             )));
         }
     });
     let Some(e) = encryption.filter(|_| !cluster.is_loading()) else { return Html::default() };
     let open = |tab| {
-        let view = ui.view.clone();
+        let view = ui.dispatcher.clone();
         Callback::from(move |()| view.dispatch(ViewAction::Encryption(EncryptionAction::Tab(tab))))
     };
     let item =
         |name, tab| MenuItem { tool: Tool::Tabs, name, label: title(tab), is_on: None, choose: open(tab) };
     let turn_on = selection.draft.clone().filter(|_| e.text.is_empty()).map(|draft| {
+        let page = ui.dispatcher.clone();
         let onclick = move |_| {
             // The button is about to disappear.
             crate::dom::focus("#region-main");
-            encrypt::configure(Some(draft.to_string()), target, paused);
+            page.dispatch(ClusterIntent::Encrypt(Some(draft.to_string()), target));
         };
         html! {
             <button class="button small" data-do="encryption-on" title={servers::restart_note(ui)} {onclick}>
@@ -134,23 +134,21 @@ pub fn encryption_view(props: &Props) -> Html {
 }
 
 fn figure(props: &Props, e: &Ptr<Encryption>, size: Size) -> Html {
-    let Props { ui, selection, paused, .. } = props;
+    let Props { ui, selection, .. } = props;
     let has_kms = e.kms.as_ref().is_some_and(|kms| !kms.providers.is_empty());
     match selection.tab {
         EncryptionTab::Values => values(props, e, size),
         EncryptionTab::Configuration => html! {
             <div class="encryption-panes">
-                { configuration::editor(ui, e, &selection.draft, *paused) }
+                { configuration::editor(ui, e, &selection.draft) }
                 <div>{ providers::tables(ui.t, e, selection.draft.as_deref()) }{ servers::table(ui, e) }</div>
             </div>
         },
         // A KMS provider's key is rotated in the plugin, not in the file.
         EncryptionTab::Rotation if e.stopped || !e.rotation.is_empty() || !has_kms => html! {
-            <div class="encryption-panes">
-                <div>{ rotation::steps(ui, e, *paused) }{ servers::table(ui, e) }</div>
-            </div>
+            <div class="encryption-panes"><div>{ rotation::steps(ui, e) }{ servers::table(ui, e) }</div></div>
         },
-        EncryptionTab::Rotation | EncryptionTab::Kms => kms::panel(ui, e, *paused),
+        EncryptionTab::Rotation | EncryptionTab::Kms => kms::panel(ui, e),
     }
 }
 

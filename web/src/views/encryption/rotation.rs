@@ -2,18 +2,19 @@
 
 use protocol::lesson::Part;
 use protocol::query::encryption::{
-    ActionState, Encryption, Migration, Rotation, RotationAction, RotationStep, SECRET, StoredState,
+    ActionState, Encryption, Migration, Rotation, RotationAction, RotationStep, StoredState,
 };
 use yew::prelude::*;
 
-use crate::actions::{command, encrypt};
+use crate::components::turn_on_encryption::with_new_key;
+use crate::state::page::{ClusterIntent, CommandIntent};
 use crate::state::views::encryption::{migration_command, rewrite_command};
 use crate::state::views::parts::Tool;
 use crate::ui::{Icon, Ui, icon};
 use i18n::{msg, num, say};
 
 /// Renders the steps, or the reason that no key can be rotated.
-pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
+pub fn steps(ui: &Ui, e: &Encryption) -> Html {
     if ui.in_challenge() {
         return html! { <p class="ink2">{ ui.t.s(msg::ENCRYPTION_ROTATION_CHALLENGE) }</p> };
     }
@@ -38,7 +39,7 @@ pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
             if has_unreadable { <p class="warn">{ ui.t.s(msg::ROTATE_UNREADABLE) }</p> }
             if ui.server.several { <p class="label">{ order }</p> }
             <ol class="rotation" data-part={Part::Rotation.name()}>
-                { for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }
+                { for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s)) }
             </ol>
         </>
     }
@@ -74,7 +75,7 @@ fn started_migrations(ui: &Ui, e: &Encryption) -> Html {
     }
 }
 
-fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html {
+fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep) -> Html {
     let t = ui.t;
     let (id, what) = match s.kind {
         Rotation::Add => ("rotate.add", msg::ROTATE_ADD),
@@ -99,14 +100,13 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
     let recommended = s.actions.iter().find(|action| s.next && action.state != ActionState::Done);
     let button = |action: &RotationAction| {
         let (RotationAction { server, config, state }, command) = (action.clone(), command.clone());
+        let ui = ui.clone();
         let onclick = move |_| {
             // The button is about to be disabled.
             crate::dom::focus("#region-main");
             match &command {
-                Some(command) => command::run(command, paused),
-                None => {
-                    encrypt::configure(Some(config.replace(SECRET, &encrypt::secret())), Some(server), paused)
-                }
+                Some(command) => ui.dispatch(CommandIntent::Run(command.clone())),
+                None => ui.dispatch(ClusterIntent::Encrypt(Some(with_new_key(&config)), Some(server))),
             }
         };
         let per_server = s.actions.len() > 1;
@@ -156,7 +156,7 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
                         <button
                             class="button small"
                             data-do="rotate.migrate"
-                            onclick={move |_| command::run(&migration, paused)}
+                            onclick={ui.on(CommandIntent::Run(migration))}
                         >
                             { t.s(msg::ROTATE_MIGRATE) }
                         </button>

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::key_picker::KeyPicker;
 use crate::components::size::Size;
-use crate::query::{self, QueryState, use_query};
+use crate::effects::query::{self, QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::views::bytes::layers;
 use crate::state::views::encryption::excerpt::{Line, excerpt, prefix_len};

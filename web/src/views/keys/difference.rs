@@ -11,7 +11,7 @@ use super::select;
 use crate::components::diff::comparison;
 use crate::components::inspector::unknown_fields;
 use crate::components::size::use_size;
-use crate::query::use_query;
+use crate::effects::query::use_query;
 use crate::state::Ptr;
 use crate::state::view::KeysAction;
 use crate::state::views::keys::compares_ciphertext;

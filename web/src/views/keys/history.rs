@@ -6,9 +6,9 @@ use protocol::query::{Key, KeyRow, Write};
 use yew::prelude::*;
 
 use super::tree::ROW;
-use crate::actions::changes;
 use crate::evidence::Item;
 use crate::state::Ptr;
+use crate::state::page::SteppingIntent;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
@@ -78,7 +78,7 @@ pub fn history(Props { ui, history: key, selected }: &Props) -> Html {
 }
 
 fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
-    let (t, view, revision) = (ui.t, ui.view.clone(), row.mod_revision);
+    let (t, view, revision) = (ui.t, ui.dispatcher.clone(), row.mod_revision);
     let (on, tombstone) = (at == Some(revision), row.version == 0);
     let select = move |_| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
     let only_here = |e: MouseEvent| e.stop_propagation();
@@ -101,7 +101,7 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
                         lang="en"
                         data-do="open-changes"
                         title={t.s(msg::CHANGES_OPEN)}
-                        onclick={changes::open(ui, ChangesAction::Reveal(write.id)).reform(only_here)}
+                        onclick={ui.on(SteppingIntent::OpenChanges(ChangesAction::Reveal(write.id))).reform(only_here)}
                     >
                         { &write.writer }
                     </button>

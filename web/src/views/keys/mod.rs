@@ -19,14 +19,14 @@ use self::diagram::Marks;
 use self::difference::Difference;
 use self::history::History;
 use self::tree::KeyGrid;
-use crate::actions::{changes, command, step};
 use crate::components::size::Size;
 use crate::components::snapshot::SearchResults;
 use crate::components::text_field::TextField;
 use crate::components::view_layout::{MenuItem, ViewLayout};
-use crate::query::{self, use_query};
+use crate::effects::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::components::snapshot::Snapshot;
+use crate::state::page::{CommandIntent, SteppingIntent};
 use crate::state::shell::quoted;
 use crate::state::view::{KeysAction, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
@@ -52,7 +52,6 @@ pub struct Props {
     /// Set if the keys come from a database file, which commands do not reach.
     pub file: Option<Snapshot>,
     pub table: bool,
-    pub paused: bool,
     pub size: Size,
 }
 
@@ -68,13 +67,12 @@ impl Props {
         // etcdctl's default endpoint is the first member.
         let other = self.cluster.members.iter().skip(1).find(|member| member.name == copy.member);
         let endpoint = other.map(|member| format!(" --endpoints={}", member.client_url));
-        let (line, paused) = (format!("etcdctl {arguments}{}", endpoint.unwrap_or_default()), self.paused);
-        Some(Callback::from(move |()| command::run(&line, paused)))
+        Some(self.ui.on(CommandIntent::Run(format!("etcdctl {arguments}{}", endpoint.unwrap_or_default()))))
     }
 }
 
 fn select(ui: &Ui, action: KeysAction) {
-    ui.view.dispatch(ViewAction::Keys(action));
+    ui.dispatch(ViewAction::Keys(action));
 }
 
 #[component(KeysView)]
@@ -197,7 +195,7 @@ fn menu(props: &Props, versions: &Versions, history: Option<&Key>, can_compact: 
             on(Box::new(move |ui| open_in_bytes(ui, tombstone))),
         );
         if let Some(write) = write {
-            let open = changes::open(ui, ChangesAction::Reveal(write.id));
+            let open = ui.on(SteppingIntent::OpenChanges(ChangesAction::Reveal(write.id)));
             add(Tool::Suggestions, "open-changes", msg::CHANGES_OPEN, None, open);
         }
     }
@@ -217,7 +215,7 @@ fn menu(props: &Props, versions: &Versions, history: Option<&Key>, can_compact: 
             "rewind",
             msg::VERSIONS_REWIND,
             None,
-            on(Box::new(move |ui| step::to_revision(ui, cursor))),
+            ui.on(SteppingIntent::RewindToRevision(cursor)),
         );
     }
     items
@@ -228,8 +226,8 @@ fn open_in_bytes(ui: &Ui, tombstone: Option<i64>) {
     if tombstone.is_some() {
         select(ui, KeysAction::Revision(tombstone));
     }
-    ui.view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
-    ui.view.dispatch(ViewAction::Show(ViewKind::Bytes));
+    ui.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
+    ui.dispatch(ViewAction::Show(ViewKind::Bytes));
 }
 
 /// Returns a callback that makes the selected read in a terminal, if the key can be typed there.

@@ -5,9 +5,9 @@ use protocol::backup::OldObject;
 use protocol::query::OldObjectQuery;
 use yew::prelude::*;
 
-use crate::actions::files;
+use crate::effects::query::use_query;
 use crate::host;
-use crate::query::use_query;
+use crate::state::components::files::FilesAction;
 use crate::state::components::files::{Prompt, rules};
 use crate::state::view::KeysAction;
 use crate::ui::{Icon, Ui, icon};
@@ -91,10 +91,10 @@ fn deliver(ui: &Ui, old: &OldObject, destination: Destination, report: UseStateS
     // If the name is taken, the prompt asks for another.
     match rules::text(old.yaml.as_bytes()) {
         Ok(text) => {
-            files::prompt(ui, Prompt::Import { name, text: text.into() });
+            ui.dispatch(FilesAction::Prompt(Some(Prompt::Import { name, text: text.into() })));
             super::select(ui, KeysAction::FollowWrites);
             report.set(say(backup::how_to_store(old)));
         }
-        Err(error) => files::prompt(ui, Prompt::CannotOpen { name, error }),
+        Err(error) => ui.dispatch(FilesAction::Prompt(Some(Prompt::CannotOpen { name, error }))),
     }
 }

@@ -71,7 +71,7 @@ pub fn key_grid(props: &GridProps) -> Html {
             }
         });
     }
-    let (view, first_visible) = (props.ui.view.clone(), top.clone());
+    let (view, first_visible) = (props.ui.dispatcher.clone(), top.clone());
     let onscroll = Callback::from(move |e: Event| {
         let Some(element) = e.target_dyn_into::<web_sys::Element>() else { return };
         let top = (element.scroll_top() / ROW).max(0) as u32;
@@ -88,12 +88,12 @@ pub fn key_grid(props: &GridProps) -> Html {
     if let Some(row) = awaited.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
         awaited.set(u32::MAX);
         if row.below == 0 {
-            props.ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
+            props.ui.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
         }
     }
     let onkeydown = {
         let (cursor, keys, view, node) =
-            (cursor.clone(), props.keys.clone(), props.ui.view.clone(), node.clone());
+            (cursor.clone(), props.keys.clone(), props.ui.dispatcher.clone(), node.clone());
         let props = props.clone();
         Callback::from(move |e: KeyboardEvent| {
             if e.alt_key() || e.ctrl_key() || e.meta_key() || keys.total == 0 {
@@ -168,7 +168,7 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
     }
     let on = props.selected.as_deref() == Some(row.key.as_slice());
     let name = if props.groups.is_some() { last_segment(&row.key) } else { &row.key[..] };
-    let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
+    let (view, key, cursor) = (props.ui.dispatcher.clone(), row.key.clone(), cursor.clone());
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(at);
         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
@@ -209,7 +209,7 @@ fn indent(props: &GridProps, row: &KeyRow) -> Option<String> {
 /// Renders a group of keys with a common prefix. A click expands or collapses it.
 fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32>) -> Html {
     let (open, here) = (props.open(&row.key), **cursor == at);
-    let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
+    let (view, key, cursor) = (props.ui.dispatcher.clone(), row.key.clone(), cursor.clone());
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(at);
         view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Toggle(key.clone()))));

@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 use crate::components::chart::{Chart, frame};
 use crate::components::view_layout::{MenuItem, ViewLayout};
+use crate::effects::query::{self, use_query};
 use crate::evidence::Item;
-use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::metrics::{MetricChart, MetricsAction, MetricsSelection};
@@ -96,7 +96,8 @@ fn choice<V: Copy + PartialEq + 'static>(
     current: V,
     select: fn(V) -> MetricsAction,
 ) -> Html {
-    let (view, values): (_, Vec<V>) = (ui.view.clone(), options.iter().map(|option| option.0).collect());
+    let (view, values): (_, Vec<V>) =
+        (ui.dispatcher.clone(), options.iter().map(|option| option.0).collect());
     let chosen = values.iter().position(|value| *value == current).unwrap_or(0);
     let choose = move |index: usize| view.dispatch(ViewAction::Metrics(select(values[index])));
     let options: Vec<AttrValue> = options.iter().map(|option| option.1.clone().into()).collect();
@@ -112,7 +113,7 @@ fn part(program: Program) -> &'static str {
 }
 
 fn row(Props { ui, selection, .. }: &Props, chart: &MetricChart) -> Html {
-    let (view, index, metric) = (ui.view.clone(), chart.index, chart.metric());
+    let (view, index, metric) = (ui.dispatcher.clone(), chart.index, chart.metric());
     let onclick = move |_| view.dispatch(ViewAction::Metrics(MetricsAction::Metric(index)));
     html! {
         <li key={metric.name}>

@@ -13,9 +13,10 @@ use super::Scene;
 use super::summary::body;
 use super::summary::merge::three_way;
 use super::summary::parts::{error, head, path};
-use crate::actions::{changes, files, step};
+use crate::effects::query::{COMMAND_ROWS, use_query};
 use crate::highlight::use_highlight;
-use crate::query::{COMMAND_ROWS, use_query};
+use crate::state::page::{FileIntent, SteppingIntent};
+use crate::state::stepper::Position;
 use crate::state::views::changes::ChangesAction;
 use crate::state::views::parts::Tool;
 use crate::ui::{Seg, Ui};
@@ -215,7 +216,7 @@ fn result(ui: &Ui, e: &CommandExplanation, row: &ObjectRow, names_result: bool) 
                 <button
                     class="link"
                     data-do="open-changes"
-                    onclick={changes::open(ui, ChangesAction::Reveal(id))}
+                    onclick={ui.on(SteppingIntent::OpenChanges(ChangesAction::Reveal(id)))}
                 >
                     { say!(t, msg::ROW_EFFECTS, n = num(n as u64)) }
                 </button>
@@ -232,7 +233,7 @@ fn reason_link(ui: &Ui, row: &ObjectRow) -> Option<Html> {
         _ => msg::ROW_WHY,
     });
     let onclick = move |_| {
-        step::select_request(&ui, trace, phase);
+        ui.dispatch(SteppingIntent::Select(trace, Position::Phase(phase)));
         crate::dom::focus("#primary");
     };
     Some(html! { <button class="link" data-do="show-reason" {onclick}>{ text }</button> })
@@ -250,7 +251,7 @@ fn chip(ui: &Ui, e: &CommandExplanation, request: &SentRequest, has_target: bool
             title={format!("{} {}", request.verb, request.target)}
             aria-pressed={(trace == selected).to_string()}
             disabled={!request.has_steps}
-            onclick={move |_| step::select_request(&ui, trace, phase)}
+            onclick={ui.on(SteppingIntent::Select(trace, Position::Phase(phase)))}
         >
             <b>{ &request.verb }</b>
             { " " }
@@ -270,7 +271,7 @@ fn line_link(ui: &Ui, at: &FileLine, class: &'static str) -> Html {
             {class}
             data-do="show-line"
             title={path.clone()}
-            onclick={move |_| files::open_at(&ui, &path, line)}
+            onclick={ui.on(FileIntent::Open(path, Some(line)))}
         >
             { text }
         </button>

@@ -27,7 +27,6 @@ use self::client::ClientPanel;
 use self::diagram::{DiagramView, StopList};
 use self::panel::Panel;
 use self::token::TokenLayer;
-use crate::actions::hold;
 use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::components::view_layout::{MIN_DETAIL_HEIGHT, ViewLayout};
@@ -57,8 +56,6 @@ pub struct Scene {
     /// The followed request can be held or interrupted: it is in progress and the cluster is not in the past.
     pub live: bool,
     pub paused: bool,
-    /// The speed at which the cluster resumes, in thousandths of real time.
-    pub speed: u32,
 }
 
 impl Scene {
@@ -197,14 +194,14 @@ pub fn overview(props: &Props) -> Html {
 
 /// Shows an active hold, with the request that waits at it.
 pub fn hold_bar(ui: &Ui, held: &Held) -> Html {
-    let (t, release) = (ui.t, held.clone());
+    let t = ui.t;
     html! {
         <div class="hold-bar" data-cell="held">
             <b>{ say!(t, msg::HOLD_AT, stage = held.stage.name()) }</b>
             if let Some(process) = &held.process { <span lang="en">{ process }</span> }
             <span class="mono cut" lang="en">{ held.waiting.first().map(ToString::to_string) }</span>
             <span class="spacer" />
-            <button class="button small" data-do="release" onclick={move |_| hold::release(&release)}>
+            <button class="button small" data-do="release" onclick={ui.on(held.release())}>
                 { t.s(msg::HOLD_RELEASE) }
             </button>
         </div>

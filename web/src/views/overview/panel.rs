@@ -11,9 +11,9 @@ use super::Scene;
 use super::stages::Stages;
 use super::stop::part_of;
 use super::summary::SummaryView;
-use crate::actions::changes;
 use crate::components::size::Size;
-use crate::query::{self, use_query};
+use crate::effects::query::{self, use_query};
+use crate::state::page::SteppingIntent;
 use crate::state::session::SessionAction;
 use crate::state::stepper::{Position, Screen, StepperAction};
 use crate::state::view::{KeysAction, Subject, ViewAction};
@@ -106,7 +106,7 @@ pub fn panel(props: &Props) -> Html {
                         <button
                             class="button small"
                             data-do="open-changes"
-                            onclick={changes::open(&scene.ui, ChangesAction::Reveal(id))}
+                            onclick={scene.ui.on(SteppingIntent::OpenChanges(ChangesAction::Reveal(id)))}
                         >
                             { t.s(msg::CHANGES_CAUSED) }
                         </button>
@@ -163,7 +163,7 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
         }
         (Some(Phase::Notify), _) if !stages && explanation.change.is_some() => return Html::default(),
         _ if has_bytes => {
-            let (session, carried) = (scene.ui.session.clone(), Some(span.span));
+            let (session, carried) = (scene.ui.dispatcher.clone(), Some(span.span));
             let select = move |()| {
                 session.dispatch(SessionAction::KeepCommand);
                 vec![
@@ -176,7 +176,7 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
         }
         _ => return Html::default(),
     };
-    let view = scene.ui.view.clone();
+    let view = scene.ui.dispatcher.clone();
     let onclick = move |_| actions.emit(()).into_iter().for_each(|action| view.dispatch(action));
     html! { <button class="button small" data-do={name} {onclick}>{ t.s(label) }</button> }
 }

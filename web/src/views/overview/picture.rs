@@ -10,9 +10,10 @@ use protocol::query::{ListingQuery, Member, PictureQuery, ProcessState, RaftRole
 use yew::prelude::*;
 
 use crate::components::member::MemberRow;
-use crate::query::{QueryState, use_query};
+use crate::effects::query::{QueryState, use_query};
 use crate::state::components::member::MemberLook;
-use crate::state::session::{Session, SessionAction};
+use crate::state::page::ClusterIntent;
+use crate::state::session::Session;
 use crate::state::views::overview::picture::{self, Mark, PictureSelection};
 use crate::state::views::raft::faults::Action;
 use crate::store::Handle;
@@ -141,7 +142,7 @@ fn members(ui: &Ui, session: &Handle<Session>, rest: &dyn Fn(&Member) -> Html) -
 
 /// Renders a member's copy of the field, and the button that crashes or restarts it.
 fn copy(ui: &Ui, m: &Member, selection: &PictureSelection, values: Option<&Picture>) -> Html {
-    let (t, session, process) = (ui.t, ui.session.clone(), m.name.clone());
+    let (t, session, process) = (ui.t, ui.dispatcher.clone(), m.name.clone());
     let action = if m.role == RaftRole::Stopped && m.startup != Startup::Underway {
         Action::Restart
     } else {
@@ -166,7 +167,7 @@ fn copy(ui: &Ui, m: &Member, selection: &PictureSelection, values: Option<&Pictu
                 class="button"
                 data-do={format!("{}-{}", action.name(), m.name)}
                 aria-label={format!("{text}: {}", m.name)}
-                onclick={move |_| session.dispatch(SessionAction::Member(process.clone(), action))}
+                onclick={move |_| session.dispatch(ClusterIntent::Member(process.clone(), action))}
             >
                 { text }
             </button>

@@ -8,9 +8,9 @@ use protocol::scenario::Example;
 use yew::prelude::*;
 
 use super::picture::SimplePicture;
-use crate::actions::{apply, upload};
 use crate::components::learn_link;
 use crate::components::popover::use_menu;
+use crate::components::upload;
 use crate::host;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::NextLesson;
@@ -18,6 +18,7 @@ use crate::state::frame::transport::primary::Primary;
 use crate::state::frame::transport::start_screen_has_primary;
 use crate::state::learn::catalog::ILLUSTRATED;
 use crate::state::learn::{Launch, LearnPage};
+use crate::state::page::CommandIntent;
 use crate::state::scenario::translate;
 use crate::state::session::Session;
 use crate::state::view::{Subject, View, ViewAction};
@@ -100,7 +101,7 @@ fn marked(text: &str, word: &str, markup: Html) -> Html {
 
 /// Renders the button that starts or continues the course.
 fn learn(Props { ui, session, view }: &Props) -> Html {
-    let (t, dispatcher, next) = (ui.t, ui.view.clone(), session.course.next_lesson);
+    let (t, dispatcher, next) = (ui.t, ui.dispatcher.clone(), session.course.next_lesson);
     let label = match next {
         NextLesson::First | NextLesson::Continue(0) => t.s(msg::START_TOUR).to_owned(),
         NextLesson::Continue(n) => say!(t, msg::START_CONTINUE, n),
@@ -124,16 +125,12 @@ fn learn(Props { ui, session, view }: &Props) -> Html {
 
 /// Renders the button that follows the editor's manifest, or a write of one key if no manifest can be applied.
 fn explore(Props { ui, session, view }: &Props) -> Html {
-    let (t, ui, session, view) = (ui.t, ui.clone(), session.clone(), view.clone());
+    let t = ui.t;
     let put = !session.has_api_server() && !view.editor.doc.is_script();
-    let label = if put { t.s(msg::START_PUT).to_owned() } else { Primary::Apply.label(t, &session, &view) };
-    let (id, disabled) =
-        (start_screen_has_primary(&session, &view).then_some("primary"), !session.is_usable());
-    let onclick = move |_| match put {
-        _ if session.stepping() => {}
-        true => apply::run_and_follow(&ui, &session, &view, PUT),
-        false => apply::apply_and_follow(&ui, &session, &view),
-    };
+    let label = if put { t.s(msg::START_PUT).to_owned() } else { Primary::Apply.label(t, session, view) };
+    let (id, disabled) = (start_screen_has_primary(session, view).then_some("primary"), !session.is_usable());
+    let intent = if put { CommandIntent::StepThrough(PUT.into()) } else { CommandIntent::Apply(true) };
+    let onclick = (!session.stepping()).then(|| ui.on(intent));
     html! {
         <button class="button large" {id} data-do="start-explore" {disabled} {onclick}>
             { icon(Icon::Play) }
@@ -177,7 +174,7 @@ fn tile_menu(TileMenuProps { name, part, tile, children }: &TileMenuProps) -> Ht
 fn examples(Props { ui, session, view }: &Props) -> Html {
     let (t, is_busy) = (ui.t, view.cluster.scenario.as_ref().is_some_and(|s| s.example().is_some()));
     let button = |example: Example| {
-        let (view, (label, description)) = (ui.view.clone(), example::texts(example));
+        let (view, (label, description)) = (ui.dispatcher.clone(), example::texts(example));
         let onclick = move |_| view.dispatch(ViewAction::Launch(Some(Launch::Example(example))));
         html! {
             <button data-example={example.name()} disabled={is_busy} {onclick}>
@@ -198,7 +195,7 @@ fn examples(Props { ui, session, view }: &Props) -> Html {
 
 /// Renders the tile that links to the illustrated article.
 fn article(ui: &Ui) -> Html {
-    let (t, view) = (ui.t, ui.view.clone());
+    let (t, view) = (ui.t, ui.dispatcher.clone());
     let page = || LearnPage::Answer(ILLUSTRATED.to_owned());
     let onclick = move |click| learn_link::follow(&view, &click, ViewAction::Learn(Some(page())));
     html! {
@@ -210,7 +207,7 @@ fn article(ui: &Ui) -> Html {
 
 /// Renders the tile that leads to the snapshot viewer and to the value decoder.
 fn own_data(ui: &Ui) -> Html {
-    let (t, view) = (ui.t, ui.view.clone());
+    let (t, view) = (ui.t, ui.dispatcher.clone());
     let decode = move |click: MouseEvent| {
         // Closing the menu would return the focus to the tile.
         click.stop_propagation();

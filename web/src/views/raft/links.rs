@@ -6,8 +6,6 @@ use protocol::query::raft::{HoldRule, Messages};
 use protocol::query::{Cluster, Link};
 use yew::prelude::*;
 
-use super::faults;
-use crate::actions::cluster;
 use crate::state::Ptr;
 use crate::state::views::raft::consequences;
 use crate::ui::Ui;
@@ -76,7 +74,7 @@ pub fn links(Props { ui, cluster, messages, member }: &Props) -> Html {
                 <span class="label">{ t.s(msg::LINKS_TITLE) }</span>
                 <>{ for links.iter().map(button) }</>
             </div>
-            <>{ for links.iter().filter(|l| *open == ends(l)).map(|l| controls(t, network, l)) }</>
+            <>{ for links.iter().filter(|l| *open == ends(l)).map(|l| controls(ui, network, l)) }</>
         }
     }
 }
@@ -93,18 +91,19 @@ fn delay(ns: u64) -> String {
     if ns == 0 { "0 ms".into() } else { format!("+{}", duration(ns)) }
 }
 
-fn controls(t: T, network: Network, l: &Link) -> Html {
+fn controls(ui: &Ui, network: Network, l: &Link) -> Html {
+    let t = ui.t;
     let (from, to, both, rules) = (l.from.clone(), l.to.clone(), false, rules(network, l));
     let turn = if l.cut { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
-    let set_delay = change(l, |delay, l| (delay, l.loss));
-    let set_loss = change(l, |loss, l| (l.delay, loss as u16));
+    let set_delay = change(ui, l, |delay, l| (delay, l.loss));
+    let set_loss = change(ui, l, |loss, l| (l.delay, loss as u16));
     let consequence = match rules.first().filter(|_| !l.cut) {
         Some(rule) => consequences::of_hold(t, l, &rule.kind),
         None => consequences::of_link(t, network, &turn),
     };
     html! {
         <div key={format!("{}-{}", l.from, l.to)} class="raft-link">
-            <button class="button small" onclick={faults::on_click([turn])} data-do="link">
+            <button class="button small" onclick={ui.on(turn)} data-do="link">
                 { t.s(if l.cut { msg::FAULT_HEAL } else { msg::FAULT_CUT }) }
             </button>
             <label>
@@ -115,7 +114,7 @@ fn controls(t: T, network: Network, l: &Link) -> Html {
                 { t.s(msg::LINKS_LOSS) }
                 { choice(label(t, msg::LINKS_LOSS_LABEL, l), &LOSS, u64::from(l.loss), loss, set_loss) }
             </label>
-            <label>{ t.s(msg::LINKS_HOLDS) }{ hold(t, l, &rules) }</label>
+            <label>{ t.s(msg::LINKS_HOLDS) }{ hold(ui, l, &rules) }</label>
             <span class="label">{ t.s(msg::LINKS_LATENCY) }{ " " }{ duration(l.latency) }</span>
             <p>{ consequence }</p>
         </div>
@@ -127,12 +126,12 @@ fn label(t: T, key: Msg<vars::FromTo>, l: &Link) -> String {
 }
 
 /// Returns a callback that sets a link's delay and loss from the selected value.
-fn change(l: &Link, state: fn(u64, &Link) -> (u64, u16)) -> Callback<u64> {
-    let link = l.clone();
+fn change(ui: &Ui, l: &Link, state: fn(u64, &Link) -> (u64, u16)) -> Callback<u64> {
+    let (ui, link) = (ui.clone(), l.clone());
     Callback::from(move |n: u64| {
         let (delay, loss) = state(n, &link);
         let (from, to) = (link.from.clone(), link.to.clone());
-        cluster::inject(Fault::Link { from, to, delay, loss });
+        ui.dispatch(Fault::Link { from, to, delay, loss });
     })
 }
 
@@ -156,15 +155,15 @@ fn choice(label: String, values: &[u64], now: u64, text: fn(u64) -> String, choo
 }
 
 /// Renders the `select` for the message type that a link holds.
-fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
-    let (link, old) = (l.clone(), rules.to_vec());
+fn hold(ui: &Ui, l: &Link, rules: &[HoldRule]) -> Html {
+    let (t, ui, link, old) = (ui.t, ui.clone(), l.clone(), rules.to_vec());
     let onchange = Callback::from(move |e: Event| {
         for HoldRule { from, to, kind } in old.clone() {
-            cluster::inject(Fault::ReleaseMessages { from, to, kind });
+            ui.dispatch(Fault::ReleaseMessages { from, to, kind });
         }
         if let Some(kind) = chosen(&e).filter(|kind| kind != "-") {
             let kind = if kind == "*" { String::new() } else { kind };
-            cluster::inject(Fault::HoldMessages { from: link.from.clone(), to: link.to.clone(), kind });
+            ui.dispatch(Fault::HoldMessages { from: link.from.clone(), to: link.to.clone(), kind });
         }
     });
     let held = |kind: &str| rules.first().is_some_and(|r| r.kind == kind);

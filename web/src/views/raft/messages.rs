@@ -1,12 +1,13 @@
 //! The detail of a message, and of those that are held, which can be delivered, dropped or duplicated.
 
+use crate::ui::Ui;
 use i18n::raft_messages::{broadcast, describe, reason, refusal};
-use i18n::{Msg, T, msg, say};
+use i18n::{Msg, msg, say};
 use protocol::Fault;
 use protocol::query::raft::{Meaning, Message};
 use yew::prelude::*;
 
-use super::{Props, detail_panel, faults};
+use super::{Props, detail_panel};
 use crate::state::views::parts::Tool;
 
 /// The maximum number of held messages listed.
@@ -22,7 +23,7 @@ pub fn detail(props: &Props, copies: &[&Message]) -> Html {
     let body = html! {
         <>
             <p>{ t.join(&sentences) }</p>
-            <>{ for props.messages.held.iter().filter(is_held).map(|held| held_message(t, held)) }</>
+            <>{ for props.messages.held.iter().filter(is_held).map(|held| held_message(&props.ui, held)) }</>
         </>
     };
     let upstream = html! { <code class="label cut">{ describe(t, message) }</code> };
@@ -35,7 +36,7 @@ pub fn held(props: &Props) -> Html {
     let (t, held) = (props.ui.t, &props.messages.held);
     let body = html! {
         <>
-            <>{ for held.iter().take(HELD).map(|message| held_message(t, message)) }</>
+            <>{ for held.iter().take(HELD).map(|message| held_message(&props.ui, message)) }</>
             if held.len() > HELD { <p class="label">{ say!(t, msg::CACHE_MORE, n = held.len() - HELD) }</p> }
             <p class="label">{ t.s(msg::NET_DUPLICATE_HINT) }</p>
         </>
@@ -44,8 +45,8 @@ pub fn held(props: &Props) -> Html {
 }
 
 /// Renders a held message with its actions.
-fn held_message(t: T, m: &Message) -> Html {
-    let (from, to) = (&m.from, &m.to);
+fn held_message(ui: &Ui, m: &Message) -> Html {
+    let (t, from, to) = (ui.t, &m.from, &m.to);
     let then = match m.meaning() {
         Meaning::Append => say!(t, msg::THEN_APPEND, from, to),
         Meaning::Commit => say!(t, msg::THEN_COMMIT, to),
@@ -58,11 +59,7 @@ fn held_message(t: T, m: &Message) -> Html {
         _ => say!(t, msg::THEN_OTHER, from),
     };
     let button = |name: &'static str, label: Msg, fault: Fault| {
-        html! {
-            <button class="button small" data-do={name} onclick={faults::on_click([fault])}>
-                { t.s(label) }
-            </button>
-        }
+        html! { <button class="button small" data-do={name} onclick={ui.on(fault)}>{ t.s(label) }</button> }
     };
     html! {
         <div class="held-message">

@@ -2,7 +2,6 @@
 //! diagram, tables and the guarantees.
 
 mod arrows;
-mod faults;
 mod guarantees;
 mod links;
 mod logs;
@@ -26,14 +25,15 @@ use yew::prelude::*;
 
 use self::member::MemberDetail;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
-use crate::actions;
 use crate::components::motion::{Moving, use_motion};
 use crate::components::size::Size;
 use crate::components::view_layout::{MenuItem, OpenTool, ViewLayout};
-use crate::query::use_query;
+use crate::effects::query::use_query;
 use crate::state::Ptr;
 use crate::state::frame::transport::at_message;
+use crate::state::page::ClusterIntent;
 use crate::state::scenario::Moment;
+use crate::state::scenario::ScenarioAction;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::parts::Tool;
@@ -66,8 +66,6 @@ pub struct Props {
     pub panel: Option<Tool>,
     /// The latest run of the Guarantees panel.
     pub workload: Option<Ptr<WorkloadRun>>,
-    /// The speed at which a paused cluster resumes, in thousandths of real time.
-    pub speed: u32,
     pub paused: bool,
     /// The terminals in which a command is running.
     pub busy_terminals: Vec<TermId>,
@@ -128,7 +126,7 @@ impl Props {
 
     /// Returns a click handler that selects something.
     fn select(&self, selected: Selected) -> Callback<MouseEvent> {
-        let view = self.ui.view.clone();
+        let view = self.ui.dispatcher.clone();
         Callback::from(move |_| view.dispatch(ViewAction::Raft(RaftAction::Select(selected.clone()))))
     }
 }
@@ -138,12 +136,14 @@ fn heal(props: &Props) {
     if let Some(Moment { state: State::Paused { heals: true, .. }, .. }) =
         props.scenario.as_ref().filter(|_| !props.is_rewound)
     {
-        return actions::scenario::resume(&props.ui);
+        return props.ui.dispatch(ViewAction::Scenario(ScenarioAction::Resume));
     }
-    faults::inject(&props.network().heals());
-    if props.scenario.is_some() {
-        actions::scenario::exit(&props.ui);
-    }
+    let heals = props.network().heals();
+    props.ui.dispatch(if props.scenario.is_some() {
+        ClusterIntent::ExitScenario(heals)
+    } else {
+        ClusterIntent::Faults(heals)
+    });
 }
 
 #[derive(Properties, PartialEq)]
@@ -176,7 +176,6 @@ pub fn raft(RaftProps { ui, session, view }: &RaftProps) -> Html {
             RaftTab::Topology => None,
         },
         workload: use_query(Some(GuaranteesQuery {})).found(),
-        speed: view.cluster.speed,
         paused: !session.in_real_time(),
         busy_terminals: session.terminals.running.keys().copied().collect(),
         scenario: scenario.and_then(|playing| playing.at(session.progress.event)).cloned(),
@@ -201,7 +200,7 @@ pub fn raft(RaftProps { ui, session, view }: &RaftProps) -> Html {
 fn raft_view(props: &Props) -> Html {
     let (ui, t) = (&props.ui, props.ui.t);
     let open = |panel: Option<Tool>| {
-        let view = ui.view.clone();
+        let view = ui.dispatcher.clone();
         Callback::from(move |()| {
             let tab = match panel {
                 Some(Tool::Sequence) => RaftTab::Sequence,

@@ -11,7 +11,7 @@ use crate::components::member::state_class;
 use crate::components::size::Size;
 use crate::evidence::Item;
 use crate::state::components::member::MemberLook;
-use crate::state::session::SessionAction;
+use crate::state::page::ClusterIntent;
 use crate::state::views::parts::Tool;
 use crate::state::views::raft::faults::Action;
 use crate::state::views::raft::layout::{Layout, Shape};
@@ -118,11 +118,11 @@ fn ring(timer: Option<Timer>) -> Html {
 fn button(props: &Props, m: &Member, action: Action) -> Html {
     let (t, label) = (props.ui.t, props.ui.t.s(action.label_key()));
     let (condition, consequence) = consequences::of_action(t, props.network(), m, action);
-    let (session, name) = (props.ui.session.clone(), m.name.clone());
+    let (session, name) = (props.ui.dispatcher.clone(), m.name.clone());
     let select = props.select(Selected::Member(name.clone()));
     let onclick = move |e| {
         select.emit(e);
-        session.dispatch(SessionAction::Member(name.clone(), action));
+        session.dispatch(ClusterIntent::Member(name.clone(), action));
     };
     html! {
         <button

@@ -4,9 +4,9 @@ use protocol::query::network::Outlook;
 use protocol::scenario::{RaftScenario, ScenarioId};
 use yew::prelude::*;
 
-use super::{Props, faults};
-use crate::actions::scenario::{exit, start};
+use super::Props;
 use crate::components::popover::{MenuHandle, use_menu};
+use crate::state::page::ClusterIntent;
 use crate::state::scenario::title;
 use crate::state::views::raft::Selected;
 use crate::ui::{Icon, Ui, icon};
@@ -31,7 +31,7 @@ pub fn scenario_menu(props: &Props) -> Html {
         let select = props.select(Selected::Write);
         let onclick = move |e| {
             select.emit(e);
-            terminal.into_iter().for_each(|terminal| start(&ui, ScenarioId::Raft(scenario), terminal));
+            ui.dispatch(ClusterIntent::StartScenario(ScenarioId::Raft(scenario)));
             close.emit(());
         };
         html! {
@@ -46,8 +46,7 @@ pub fn scenario_menu(props: &Props) -> Html {
         let (ui, close, recovery) = (props.ui.clone(), close.clone(), recovery.clone());
         move |_| {
             close.emit(());
-            faults::inject(&recovery);
-            exit(&ui);
+            ui.dispatch(ClusterIntent::ExitScenario(recovery.clone()));
         }
     };
     let label = html! { <>{ t.s(msg::RAFT_SCENARIOS) }{ icon(Icon::ChevronDown) }</> };
@@ -73,11 +72,15 @@ pub fn scenario_menu(props: &Props) -> Html {
 
 /// Renders the description of the current step, and the button that exits the scenario.
 pub fn scenario_bar(ui: &Ui, title: String, text: String) -> Html {
-    let (t, ui) = (ui.t, ui.clone());
+    let t = ui.t;
     html! {
         <div class="scenario-bar" role="group" aria-label={title.clone()}>
             <p aria-live="polite"><b>{ title }</b>{ " " }{ text }</p>
-            <button class="button small" data-do="scenario-exit" onclick={move |_| exit(&ui)}>
+            <button
+                class="button small"
+                data-do="scenario-exit"
+                onclick={ui.on(ClusterIntent::ExitScenario(Vec::new()))}
+            >
                 { t.s(msg::RAFT_STEP_EXIT) }
             </button>
         </div>

@@ -7,7 +7,7 @@ use protocol::query::raft::{Delivery, Meaning};
 use yew::prelude::*;
 
 use super::Props;
-use crate::actions::step;
+use crate::state::page::SteppingIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::raft::sequence::{LANE, LEFT, Line, moments, place, short};
 use crate::state::views::raft::{RaftAction, Selected};
@@ -17,17 +17,14 @@ const TOP: f64 = 18.0;
 /// Renders the diagram in a width of this many px.
 pub fn diagram(props: &Props, width: f64) -> Html {
     let (t, m) = (props.ui.t, &props.messages);
-    let view = props.ui.view.clone();
+    let view = props.ui.dispatcher.clone();
     let heartbeats = move |_| view.dispatch(ViewAction::Raft(RaftAction::ToggleHeartbeats));
-    let election = |event| {
-        let ui = props.ui.clone();
-        Callback::from(move |_: MouseEvent| step::to(&ui, event))
-    };
+    let election = |event| props.ui.on::<MouseEvent>(SteppingIntent::Rewind(event));
     let chosen = props.selected_messages().last().map(|message| message.id);
     let at = m.list.iter().position(|x| Some(x.id) == chosen);
     let last = m.list.len().saturating_sub(1);
     let onkeydown = {
-        let (view, messages) = (props.ui.view.clone(), m.clone());
+        let (view, messages) = (props.ui.dispatcher.clone(), m.clone());
         Callback::from(move |e: KeyboardEvent| {
             let next = match (e.key().as_str(), at) {
                 _ if messages.list.is_empty() || e.ctrl_key() || e.alt_key() || e.meta_key() => return,

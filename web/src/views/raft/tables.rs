@@ -6,7 +6,7 @@ use protocol::Fault;
 use protocol::query::{Entry, EntryState, Member, RaftRole};
 use yew::prelude::*;
 
-use super::{Props, faults};
+use super::Props;
 use crate::state::views::raft::{Selected, consequences};
 use i18n::raft_messages::{delivery_text, describe};
 use i18n::{msg, num, terms};
@@ -154,8 +154,8 @@ pub fn processes(props: &Props) -> Html {
                 <tbody>
                     { for list.into_iter().map(|p| {
                 let name = || p.name.clone();
-                let button = |fault, key| html! {
-                    <button class="button small" onclick={faults::on_click([fault])}>{ t.s(key) }</button>
+                let button = |fault: Fault, key| html! {
+                    <button class="button small" onclick={props.ui.on(fault)}>{ t.s(key) }</button>
                 };
                 html! {
                     <tr>

@@ -19,7 +19,7 @@ use yew::prelude::*;
 use crate::components::chart::frame;
 use crate::components::view_layout::{MenuItem, OpenTool, ViewLayout};
 use crate::dom::focus;
-use crate::host;
+use crate::state::page::FileIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::parts::Tool;
 use crate::state::views::sizing::{Interruption, Sizing, SizingAction, Status};
@@ -33,7 +33,7 @@ pub struct Props {
 }
 
 fn dispatch(ui: &Ui, action: SizingAction) {
-    ui.view.dispatch(ViewAction::Sizing(action));
+    ui.dispatch(ViewAction::Sizing(action));
 }
 
 /// Returns a handler for a control that replaces the figure, and itself with it. The view takes the focus.
@@ -100,7 +100,7 @@ fn menu(ui: &Ui, sizing: &Sizing, table: bool) -> Vec<MenuItem> {
         vec![item(Tool::Chooser, "sizing-start", msg::SIZING_START, show(None)), MenuItem::table(ui, table)];
     if let Status::Done { csv, .. } = &run.status {
         let (name, csv) = (format!("etcdscope-sizing-{}.csv", run.number), csv.clone());
-        let download = Callback::from(move |()| host::download(&name, csv.as_bytes()));
+        let download = ui.on(FileIntent::SaveText(name, csv.to_string()));
         items.push(item(Tool::Table, "sizing-csv", msg::SIZING_EXPORT, download));
     }
     items

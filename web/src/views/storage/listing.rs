@@ -29,10 +29,10 @@ const LISTINGS: [(Listing, Msg); 7] = [
 
 /// Opens a key's history, with a revision of it selected.
 pub fn open_key(ui: &Ui, key: &[u8], revision: Option<i64>, view: ViewKind) {
-    ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.into()))));
-    ui.view.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
-    ui.view.dispatch(ViewAction::Bytes(BytesAction::Subject(crate::state::view::Subject::Stored)));
-    ui.view.dispatch(ViewAction::Show(view));
+    ui.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.into()))));
+    ui.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
+    ui.dispatch(ViewAction::Bytes(BytesAction::Subject(crate::state::view::Subject::Stored)));
+    ui.dispatch(ViewAction::Show(view));
 }
 
 /// Returns the heading of the selected list, which chooses among the others, and the list.

@@ -16,11 +16,11 @@ use yew::prelude::*;
 
 use self::page_map::PageMapPanel;
 pub use self::page_map::page_uses;
-use crate::actions::upload;
 use crate::components::size::Size;
 use crate::components::tabbed_detail::tabbed_detail;
+use crate::components::upload;
 use crate::components::view_layout::{MenuItem, ViewLayout};
-use crate::query::{self, QueryState, use_query};
+use crate::effects::query::{self, QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::files::{Download, FilesAction};
@@ -47,11 +47,10 @@ pub struct Props {
     pub read_only: bool,
     /// Changes with each rewind and new cluster, after which earlier file sizes no longer apply.
     pub epoch: u32,
-    pub paused: bool,
 }
 
 fn select(ui: &Ui, action: StorageAction) {
-    ui.view.dispatch(ViewAction::Storage(action));
+    ui.dispatch(ViewAction::Storage(action));
 }
 
 /// Returns an etcdctl command line that is addressed to a member.
@@ -142,7 +141,7 @@ fn menu(Props { ui, selection, read_only, .. }: &Props, is_loaded: bool) -> Vec<
     let item = |name, label, choose| MenuItem { tool: Tool::Operations, name, label, is_on: None, choose };
     let mut items = vec![item("open-snapshot", msg::SNAPSHOT_OPEN, upload::on_click(ui, Target::Snapshot))];
     if is_loaded && !read_only {
-        let (view, member) = (ui.view.clone(), selection.member);
+        let (view, member) = (ui.dispatcher.clone(), selection.member);
         let save = move |()| {
             view.dispatch(ViewAction::Files(FilesAction::Download(Some(Download::Snapshot(member)))))
         };
@@ -154,7 +153,7 @@ fn menu(Props { ui, selection, read_only, .. }: &Props, is_loaded: bool) -> Vec<
 fn detail(props: &Props, database: &Database, page: &QueryState<Ptr<Page>>) -> Html {
     let Props { ui, selection, .. } = props;
     let content = match selection.tab {
-        StorageTab::Maintenance => sizes::previews(ui, database, props.paused),
+        StorageTab::Maintenance => sizes::previews(ui, database),
         StorageTab::Space => listing::listing(ui, database, selection.listing),
         StorageTab::Pages => match &selection.page {
             Some(selected) => page_detail::page(ui, selected, page),

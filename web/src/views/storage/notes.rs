@@ -6,13 +6,13 @@ use protocol::query::storage::{AlarmKind, Database};
 use yew::prelude::*;
 
 use super::{Props, etcdctl, select};
-use crate::actions::command;
+use crate::state::page::CommandIntent;
 use crate::state::views::parts::Tool;
 use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::Ui;
 
 /// Renders the notes above the figure. An alarm can be the cause of an incident, so it goes with the headline.
-pub fn notes(Props { ui, cluster, paused, .. }: &Props, database: &Database) -> Html {
+pub fn notes(Props { ui, cluster, .. }: &Props, database: &Database) -> Html {
     let members = if database.owner.is_some() { &cluster.members[..] } else { &[] };
     // Defragmentation is per member, and any full member raises the alarm.
     let is_other = |m: &&Member| database.owner.as_ref().is_some_and(|owner| owner.name != m.name);
@@ -20,7 +20,7 @@ pub fn notes(Props { ui, cluster, paused, .. }: &Props, database: &Database) -> 
     let larger: Vec<_> = larger.map(|m| format!("{} {}", m.name, size(m.db_size))).collect();
     html! {
         <div class="storage-notes" role="status">
-            if ui.parts.headline && !database.alarms.is_empty() { { alarms(ui, database, members, *paused) } }
+            if ui.parts.headline && !database.alarms.is_empty() { { alarms(ui, database, members) } }
             if !larger.is_empty() {
                 <p class="warn" data-cell="larger">
                     { say!(ui.t, msg::STORAGE_LARGER, members = larger.join(", ")) }
@@ -33,7 +33,7 @@ pub fn notes(Props { ui, cluster, paused, .. }: &Props, database: &Database) -> 
     }
 }
 
-fn alarms(ui: &Ui, database: &Database, members: &[Member], paused: bool) -> Html {
+fn alarms(ui: &Ui, database: &Database, members: &[Member]) -> Html {
     let kinds =
         [(AlarmKind::NoSpace, msg::STORAGE_ALARM_NOSPACE), (AlarmKind::Corrupt, msg::STORAGE_ALARM_CORRUPT)];
     let active =
@@ -54,7 +54,7 @@ fn alarms(ui: &Ui, database: &Database, members: &[Member], paused: bool) -> Htm
                     class="link"
                     data-do="disarm"
                     title={command.clone()}
-                    onclick={move |_| command::run(&command, paused)}
+                    onclick={ui.on(CommandIntent::Run(command.clone()))}
                 >
                     { ui.t.s(msg::STORAGE_DISARM) }
                 </button>

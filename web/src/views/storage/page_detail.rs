@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::listing::open_key;
 use super::select;
-use crate::query::QueryState;
+use crate::effects::query::QueryState;
 use crate::state::Ptr;
 use crate::state::views::parts::Tool;
 use crate::state::views::storage::StorageAction;

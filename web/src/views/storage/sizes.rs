@@ -6,7 +6,7 @@ use protocol::query::storage::{Database, Layout};
 use yew::prelude::*;
 
 use super::etcdctl;
-use crate::actions::command;
+use crate::state::page::CommandIntent;
 use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 
@@ -104,14 +104,13 @@ pub fn file(t: T, database: &Database) -> (Html, Html) {
 }
 
 /// Returns the heading and the body of the detail that previews compaction and defragmentation, and runs them.
-pub fn previews(ui: &Ui, database: &Database, paused: bool) -> (Html, Html) {
+pub fn previews(ui: &Ui, database: &Database) -> (Html, Html) {
     let Database { file, after_compaction, after_both, revision, .. } = database;
     let (t, largest) = (ui.t, file.size.max(after_compaction.size));
     let owner = database.owner.as_ref().filter(|_| ui.parts.offers(Tool::Operations) && !ui.in_challenge());
     let button = |name: &'static str, label, arguments: &str, disabled: bool| {
         let title = etcdctl(owner?, arguments);
-        let command = title.clone();
-        let onclick = move |_| command::run(&command, paused);
+        let onclick = ui.on(CommandIntent::Run(title.clone()));
         Some(html! {
             <button class="button small" data-do={name} {disabled} {title} {onclick}>{ t.s(label) }</button>
         })

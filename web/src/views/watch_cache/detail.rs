@@ -16,7 +16,7 @@ type Content = (String, String, Html);
 
 /// Renders the selected panel, or *Try a request* if its subject is no longer shown.
 pub fn detail(props: &Props, c: &Cache) -> Html {
-    let (selected, view) = (props.selection.panel, props.ui.view.clone());
+    let (selected, view) = (props.selection.panel, props.ui.dispatcher.clone());
     let content = match selected {
         CachePanel::Tab(tab) => Some(of_tab(props, c, tab)),
         CachePanel::Event(index) => event(props, c, index),

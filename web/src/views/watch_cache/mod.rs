@@ -7,17 +7,18 @@ mod table;
 mod try_request;
 
 use i18n::{headline, msg, say};
+use protocol::Input;
 use protocol::query::watch_cache::{Cache, Reflector, Window};
 use protocol::query::{CacheQuery, Cluster, Held, Now};
 use trace::Stage;
 use yew::prelude::*;
 
-use crate::actions::{self, command};
 use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::components::view_layout::{MenuItem, ViewLayout};
-use crate::query::{QueryState, use_query};
+use crate::effects::query::{QueryState, use_query};
 use crate::state::Ptr;
+use crate::state::page::ClusterIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::parts::Tool;
 use crate::state::views::watch_cache::{CacheAction, CachePanel, CacheSelection, motion};
@@ -35,13 +36,12 @@ pub struct Props {
     pub table: bool,
     /// The hold that pauses the reflectors.
     pub held: Option<Held>,
-    pub paused: bool,
     pub size: Size,
 }
 
 impl Props {
     fn on_click(&self, action: CacheAction) -> Callback<MouseEvent> {
-        let view = self.ui.view.clone();
+        let view = self.ui.dispatcher.clone();
         Callback::from(move |_| view.dispatch(ViewAction::Cache(action.clone())))
     }
 
@@ -56,8 +56,7 @@ impl Props {
     }
 
     fn restart<E>(&self) -> Callback<E> {
-        let (server, paused) = (self.ui.server.clone(), self.paused);
-        Callback::from(move |_| command::restart_server(&server, paused))
+        self.ui.on(ClusterIntent::RestartServer)
     }
 }
 
@@ -123,11 +122,12 @@ pub fn cache_view(props: &Props) -> Html {
 
 fn suspend_button(Props { ui, held, .. }: &Props) -> Html {
     let label = ui.t.s(if held.is_some() { msg::CACHE_RELEASE } else { msg::CACHE_HOLD });
-    let (held, process) = (held.clone(), ui.server.several.then(|| ui.server.name.to_string()));
-    let onclick = move |_| match &held {
-        Some(held) => actions::hold::release(held),
-        None => actions::hold::all(REFLECTOR, process.clone()),
+    let hold = Input::Hold {
+        trace: None,
+        stage: REFLECTOR,
+        process: ui.server.several.then(|| ui.server.name.to_string()),
     };
+    let onclick = ui.on(held.as_ref().map_or(hold, |held| held.release()));
     html! { <button class="button small" data-do="hold-reflector" {onclick}>{ label }</button> }
 }
 
@@ -136,7 +136,7 @@ fn resource(Props { ui, selection, .. }: &Props, c: &Cache) -> Html {
     if !ui.parts.offers(Tool::Chooser) {
         return html! { <code class="cut" lang="en">{ &c.name }</code> };
     }
-    let view = ui.view.clone();
+    let view = ui.dispatcher.clone();
     let onchange = move |e: Event| {
         let name = e.target_unchecked_into::<web_sys::HtmlSelectElement>().value();
         view.dispatch(ViewAction::Cache(CacheAction::Resource(name)));

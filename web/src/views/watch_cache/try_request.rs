@@ -7,19 +7,19 @@ use protocol::query::watch_cache::Cache;
 use yew::prelude::*;
 
 use super::Props;
-use crate::actions::command;
+use crate::state::page::CommandIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::watch_cache::CacheAction;
 use crate::ui::Seg;
 
 /// Renders the form and the prediction.
 pub fn try_request(props: &Props, c: &Cache) -> Html {
-    let (t, wanted, paused) = (props.ui.t, props.selection.request, props.paused);
+    let (t, wanted) = (props.ui.t, props.selection.request);
     let offered = CacheRequest::all(c, wanted.is_watch);
     let position = |version| offered.iter().position(|request| request.version == version);
     let chosen = position(wanted.or_nearest(c).version).unwrap_or(0);
     let lacks_old = wanted.is_watch && c.ready && position(Version::Old).is_none();
-    let (request, view) = (offered[chosen], props.ui.view.clone());
+    let (request, view) = (offered[chosen], props.ui.dispatcher.clone());
     let set = Callback::from(move |request| view.dispatch(ViewAction::Cache(CacheAction::Request(request))));
     let options: Vec<AttrValue> =
         offered.iter().map(|request| words::version(t, c, *request).into()).collect();
@@ -59,7 +59,7 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
                 <button
                     class="button small"
                     data-do="send"
-                    onclick={move |_| command::run(&line, paused)}
+                    onclick={props.ui.on(CommandIntent::Run(line))}
                 >
                     { t.s(msg::READS_SEND) }
                 </button>

@@ -9,6 +9,7 @@ mod editor;
 mod exercises;
 mod keep;
 mod live_scenarios;
+mod page;
 mod published;
 mod recorded_actions;
 mod results;

@@ -3,7 +3,7 @@
 use i18n::{Msg, T, msg, say};
 use protocol::FaultFailure;
 use protocol::query::{Cluster, Outage};
-use protocol::worker::{NoticeKind, Ownership, Saving, Unresponsive};
+use protocol::worker::{NoticeKind, Ownership, Request, Saving, Unresponsive};
 
 /// What a notice is about. At most one notice per topic is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -154,76 +154,59 @@ impl Topic {
 
     /// Whether the notice has a close button. It has none if a remedy dismisses it, or is the only way back.
     pub fn has_close_button(self) -> bool {
-        let replaces_it =
-            |remedy| matches!(remedy, Remedy::Dismiss | Remedy::DiscardGuests | Remedy::RetryOwn);
-        !self.remedies().iter().any(|(remedy, _)| replaces_it(*remedy))
+        let replaces_it = |remedy: &Remedy| {
+            matches!(remedy, Remedy::Dismiss | Remedy::Request(Request::DiscardGuests | Request::RetryOwn))
+        };
+        !self.remedies().iter().any(|(remedy, _)| replaces_it(remedy))
     }
 
     /// Returns the notice's buttons, each with the locale key of its label.
-    pub fn remedies(self) -> &'static [(Remedy, Msg)] {
-        use NoticeKind::*;
-        const EXPORT: (Remedy, Msg) = (Remedy::ExportCluster, msg::CLUSTER_EXPORT);
-        const FROZEN: [(Remedy, Msg); 3] = [
-            (Remedy::RetryOwn, msg::DO_RETRY),
-            (Remedy::ExportOwn, msg::NOTICE_DAMAGED_DOWNLOAD),
-            (Remedy::OpenBackup, msg::CLUSTER_RESTORE_BACKUP),
-        ];
+    pub fn remedies(self) -> Vec<(Remedy, Msg)> {
+        use {NoticeKind::*, Request::*};
+        let ask = |request, label| (Remedy::Request(request), label);
+        let export = ask(ExportCluster, msg::CLUSTER_EXPORT);
+        let restore = ask(OpenBackup, msg::CLUSTER_RESTORE_BACKUP);
+        let (retry, download) = (ask(RetryOwn, msg::DO_RETRY), ask(ExportOwn, msg::NOTICE_DAMAGED_DOWNLOAD));
         match self {
-            Topic::OtherTab => &[(Remedy::TakeOver, msg::TABS_TAKE_OVER), (Remedy::Dismiss, msg::TABS_COPY)],
-            Topic::UnsavedCopy => &[(Remedy::TakeOver, msg::TABS_SAVE_COPY), EXPORT],
-            Topic::Worker(SaveFailed) => &[EXPORT],
-            Topic::Worker(ClusterLarge) => &[(Remedy::UndoAction, msg::UNDO_ACTION), EXPORT],
+            Topic::OtherTab => vec![ask(TakeOver, msg::TABS_TAKE_OVER), (Remedy::Dismiss, msg::TABS_COPY)],
+            Topic::UnsavedCopy => vec![ask(TakeOver, msg::TABS_SAVE_COPY), export],
+            Topic::Worker(SaveFailed) => vec![export],
+            Topic::Worker(ClusterLarge) => vec![ask(UndoAction, msg::UNDO_ACTION), export],
             Topic::Worker(ProgressUnsaved) => {
-                &[(Remedy::ExportProgress, msg::NOTICE_PROGRESS_UNSAVED_DOWNLOAD)]
+                vec![(Remedy::ExportProgress, msg::NOTICE_PROGRESS_UNSAVED_DOWNLOAD)]
             }
-            Topic::Worker(ScriptUnavailable | RelayLogFull) => &[(Remedy::Reload, msg::DO_RELOAD)],
-            Topic::Worker(ClusterReplaced) => &[(Remedy::OpenBackup, msg::CLUSTER_RESTORE_BACKUP)],
-            Topic::Worker(GuestReplaced) => &[
-                (Remedy::ReturnToGuest, msg::CLUSTER_RESTORE_GUEST),
-                (Remedy::DiscardGuests, msg::CLUSTER_DISCARD_GUEST),
-            ],
-            Topic::Worker(GuestFrozen) => &[(Remedy::RetryGuest, msg::NOTICE_GUEST_STOPPED_OPEN)],
-            Topic::Worker(AttemptFrozen) => &[(Remedy::RetryGuest, msg::NOTICE_ATTEMPT_FROZEN_OPEN)],
-            Topic::Worker(OwnFrozen) => &FROZEN[..2],
-            Topic::Worker(OwnFrozenWithBackup) => &FROZEN,
-            Topic::Worker(CopySaved) => &[(Remedy::OpenBackup, msg::TABS_RESTORE)],
+            Topic::Worker(ScriptUnavailable | RelayLogFull) => vec![(Remedy::Reload, msg::DO_RELOAD)],
+            Topic::Worker(ClusterReplaced) => vec![restore],
+            Topic::Worker(GuestReplaced) => {
+                vec![
+                    ask(ReturnToGuest, msg::CLUSTER_RESTORE_GUEST),
+                    ask(DiscardGuests, msg::CLUSTER_DISCARD_GUEST),
+                ]
+            }
+            Topic::Worker(GuestFrozen) => vec![ask(RetryGuest, msg::NOTICE_GUEST_STOPPED_OPEN)],
+            Topic::Worker(AttemptFrozen) => vec![ask(RetryGuest, msg::NOTICE_ATTEMPT_FROZEN_OPEN)],
+            Topic::Worker(OwnFrozen) => vec![retry, download],
+            Topic::Worker(OwnFrozenWithBackup) => vec![retry, download, restore],
+            Topic::Worker(CopySaved) => vec![ask(OpenBackup, msg::TABS_RESTORE)],
             Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => {
-                &[(Remedy::ExportUnreadable, msg::NOTICE_DAMAGED_DOWNLOAD)]
+                vec![ask(ExportUnreadable, msg::NOTICE_DAMAGED_DOWNLOAD)]
             }
-            _ => &[],
+            _ => Vec::new(),
         }
     }
 }
 
 /// What a button of a notice does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remedy {
     /// Closes the notice.
     Dismiss,
-    /// Makes this tab the one that saves.
-    TakeOver,
-    /// Undoes the last command.
-    UndoAction,
     /// Reloads the page.
     Reload,
-    /// Returns to the cluster that was replaced.
-    OpenBackup,
-    /// Returns to the user's work in an answer's or a link's cluster.
-    ReturnToGuest,
-    /// Gives up all such work.
-    DiscardGuests,
-    /// Starts the user's own cluster, which has frozen before.
-    RetryOwn,
-    /// Downloads that cluster.
-    ExportOwn,
-    /// Opens a guest that has frozen before.
-    RetryGuest,
-    /// Downloads the cluster.
-    ExportCluster,
     /// Downloads the progress of all lessons.
     ExportProgress,
-    /// Downloads what was set aside.
-    ExportUnreadable,
+    /// Sends this to the worker.
+    Request(Request),
 }
 
 /// Returns the sentences of the notice about a cluster that does not respond, which say what stopping it loses.

@@ -95,6 +95,7 @@ pub struct OpenFile {
 }
 
 /// A change to the [`Snapshot`].
+#[derive(Clone)]
 pub enum SnapshotAction {
     /// A file with this name was chosen.
     Opening(String),

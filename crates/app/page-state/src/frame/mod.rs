@@ -5,6 +5,7 @@ pub mod palette;
 pub mod place;
 pub mod rewind;
 pub mod status;
+pub mod teaching;
 pub mod transport;
 
 use protocol::TermId;

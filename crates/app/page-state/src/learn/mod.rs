@@ -53,7 +53,7 @@ pub struct LinkedLesson {
 }
 
 /// Where the text of a [`LinkedLesson`] is.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonSource {
     /// In the built-in lesson with this ID.
     Id(String),

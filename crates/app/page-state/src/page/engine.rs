@@ -1,40 +1,44 @@
 //! Keeps the engine's settings, and the documents that its commands wait for, consistent with the view.
 
-use std::rc::Rc;
-
 use protocol::View as Command;
-use protocol::view::Breakpoint;
+use protocol::view::Follow;
 
-use super::{Latest, Page};
+use super::{Before, Page};
 use crate::view::{DocumentAction, ViewAction};
 
-/// What the engine has been sent. It is not in the input log, so a start or a rewind loses it.
-#[derive(Default)]
-pub(super) struct Settings {
-    breakpoints: Latest<Vec<Breakpoint>>,
-    api_server: Latest<usize>,
-    checked_text: Latest<Rc<str>>,
-}
-
 impl Page {
-    /// Sends the breakpoints, the selected API server and the editor's text, unless the engine has them.
-    pub(super) fn send_settings(&mut self) {
-        let view = self.view.clone();
-        if self.settings.breakpoints.set(&view.cluster.breakpoints) {
-            self.send(Command::Breakpoints(view.cluster.breakpoints.clone()));
+    /// Sends the settings that have changed. They are not in the input log, so a start or a rewind loses them all.
+    pub(super) fn send_settings(&mut self, before: &Before) {
+        if !self.session.has_cluster() {
+            return;
         }
-        if self.settings.api_server.set(&view.cluster.api_server) {
-            self.send(Command::SelectApiServer(view.cluster.api_server));
+        let (now, old) = (self.view.clone(), &before.view);
+        let is_lost = self.session.timeline.epoch != before.session.timeline.epoch;
+        if now.bytes.input.number > 0 && (is_lost || now.bytes.input.number != old.bytes.input.number) {
+            self.send(Command::SetDecoderInput { data: now.bytes.input.data.to_vec() });
         }
-        if self.settings.checked_text.set(&view.editor.doc.text) {
-            self.send(Command::Check { request_id: 0, text: view.editor.doc.text.to_string() });
+        if let Some(trace) = self.session.following.trace.filter(|_| is_lost) {
+            self.send(Command::Follow(Follow::Trace(trace)));
+        }
+        if is_lost || now.cluster.breakpoints != old.cluster.breakpoints {
+            self.send(Command::Breakpoints(now.cluster.breakpoints.clone()));
+        }
+        if is_lost || now.cluster.api_server != old.cluster.api_server {
+            self.send(Command::SelectApiServer(now.cluster.api_server));
+        }
+        if is_lost || now.editor.doc.text != old.editor.doc.text {
+            self.send(Command::Check { request_id: 0, text: now.editor.doc.text.to_string() });
         }
     }
 
-    /// Opens the document of a command such as `kubectl edit`, and closes those of commands that have ended.
-    pub(super) fn follow_edits(&mut self) {
+    /// Opens the document of a command such as `kubectl edit`, and closes those of commands that have ended. In the
+    /// past, the documents stay as they were in the present.
+    pub(super) fn follow_edits(&mut self, _: &Before) {
+        if !self.session.has_cluster() || self.session.is_rewound() {
+            return;
+        }
         if self.session.terminals.edit.is_some()
-            && let Some(edit) = Rc::make_mut(&mut self.session).terminals.edit.take()
+            && let Some(edit) = self.session_mut().terminals.edit.take()
             && self.session.busy(edit.term)
         {
             let open = DocumentAction::Open(edit.name, edit.text.into(), Some((edit.effect, edit.term)));

@@ -3,10 +3,8 @@
 use std::rc::Rc;
 
 use protocol::worker::{Cause, ClusterKind, Sharing};
-use protocol::{Command, Run, ViewKind};
+use protocol::{Run, ViewKind};
 
-use super::engine::Settings;
-use super::following::Seen;
 use super::{Effect, Page};
 use crate::frame::{FrameAction, Tab};
 use crate::session::SessionAction;
@@ -22,7 +20,6 @@ impl Page {
             Cause::Started | Cause::Replaying => self.started(),
             Cause::Rewound => {}
         }
-        self.settings = Settings::default();
         // Once the whole cluster is at the revision being read, that revision is the latest.
         if self.session.has_cluster()
             && self.view.cluster.keys.at == Some(self.session.progress.revision as i64)
@@ -56,15 +53,15 @@ impl Page {
         if let Some(relay) = &session.relay {
             self.effects.push(Effect::CatchUp(relay.clone()));
         } else if !matches!(session.kind, ClusterKind::Replay | ClusterKind::Presentation) && !focus.paused {
-            self.effects.push(Effect::Send(Command::Run(Run::Go { speed: 1000 })));
+            self.run(Run::Go { speed: 1000 });
         }
     }
 
     /// Discards what belonged to the previous cluster.
     fn leave(&mut self, kind: ClusterKind) {
         Rc::make_mut(&mut self.view).forget_cluster();
-        (self.linked_lesson, self.seen) = (None, Seen::default());
-        self.effects.push(Effect::ClearHighlight);
+        (self.linked_lesson, self.handled, self.highlight) = Default::default();
+        self.subscriptions.current.clear();
         self.change_view(ViewAction::Editor(DocumentAction::LeaveLink));
         if kind.properties().has_lesson {
             self.change_view(ViewAction::Editor(DocumentAction::Unpark));

@@ -2,27 +2,39 @@
 
 use std::rc::Rc;
 
-use protocol::scenario::{Example, State, Turn};
-use protocol::{Command, Input, Run};
+use protocol::scenario::{Example, Position, ScenarioId, State, Turn};
+use protocol::{Input, Run};
 
-use super::{Effect, Page};
+use super::commands::Pace;
+use super::{Before, Page};
 use crate::components::notice::Topic;
-use crate::scenario::{Moment, Playing};
+use crate::scenario::{Moment, Playing, ScenarioAction};
 use crate::session::{Lifecycle, SessionAction};
 use crate::stepper::StepperAction;
 use crate::view::{Panel, ViewAction};
 
 impl Page {
+    /// Starts a scenario in the present, in an idle terminal.
+    pub(super) fn start_scenario(&mut self, scenario: ScenarioId) {
+        let Some(terminal) = self.idle_terminal() else { return };
+        if self.session.is_rewound() {
+            self.return_to_now();
+        }
+        let position = Position::start(scenario, terminal, &self.server().name);
+        self.change_view(ViewAction::Scenario(ScenarioAction::Start(position)));
+    }
+
     /// Does what the user or the engine has asked of the scenario, and follows the timeline.
-    pub(super) fn play_scenario(&mut self) {
+    pub(super) fn play_scenario(&mut self, before: &Before) {
         let session = self.session.clone();
-        let is_forked = self.seen_fork.set(&session.timeline.fork) && session.timeline.fork.is_some();
+        let is_forked =
+            session.timeline.fork.is_some() && session.timeline.fork != before.session.timeline.fork;
         let Some(playing) = self.view.cluster.scenario.clone() else { return };
         let event = session.progress.event;
         let is_present = session.lifecycle == Lifecycle::Ready && !session.is_rewound();
         let next = match &session.turn {
             _ if playing.is_resuming && !is_present => return,
-            _ if playing.is_resuming => Some(self.resume(playing, event)),
+            _ if playing.is_resuming => Some(self.resume_scenario(playing, event)),
             // An input in the past has abandoned some of the scenario's, or the user has left an example for the past.
             _ if is_forked || playing.example().is_some() && session.is_rewound() => None,
             // An input in the past also discards the later events, which can include the end of a step.
@@ -41,14 +53,14 @@ impl Page {
         Rc::make_mut(&mut self.view).cluster.scenario = next;
     }
 
-    fn resume(&mut self, mut playing: Playing, event: u64) -> Playing {
+    fn resume_scenario(&mut self, mut playing: Playing, event: u64) -> Playing {
         playing.push(Moment { event, state: State::Running, ..playing.now.clone() });
         for topic in [Topic::ExampleFailed, Topic::ScenarioFailed, Topic::ScenarioDisplaced] {
             self.change_session(SessionAction::Dismiss(topic));
         }
         self.change_view(ViewAction::Stepper(StepperAction::Play(false)));
         self.change_view(ViewAction::Speed(1000));
-        self.effects.push(Effect::Send(Command::Run(Run::Go { speed: playing.now.speed() })));
+        self.run(Run::Go { speed: playing.now.speed() });
         Playing { is_resuming: false, ..playing }
     }
 
@@ -58,22 +70,22 @@ impl Page {
         playing.push(Moment { event, position: turn.to, caption: turn.caption, state: turn.state });
         let speed = playing.now.speed();
         match playing.now.state {
-            State::Paused { .. } => self.effects.push(Effect::Send(Command::Run(Run::Pause))),
-            State::Failed(_) | State::Displaced => {
-                self.effects.push(Effect::Send(Command::Run(Run::Go { speed: 1000 })))
-            }
-            _ if speed != before => self.effects.push(Effect::Send(Command::Run(Run::Go { speed }))),
+            State::Paused { .. } => self.run(Run::Pause),
+            State::Failed(_) | State::Displaced => self.run(Run::Go { speed: 1000 }),
+            _ if speed != before => self.run(Run::Go { speed }),
             _ => {}
         }
-        self.effects.extend(turn.inputs.into_iter().map(|input| match input {
-            Input::TermLine { term, line } => Effect::Type { term, line, speed },
-            input => Effect::Input(input),
-        }));
-        let notice = |topic| SessionAction::Notify(topic, String::new());
+        turn.inputs.into_iter().for_each(|input| match input {
+            // *Step commands* would otherwise pause the cluster.
+            Input::TermLine { term, line } => {
+                self.type_line(term, self.server().address(&line), Pace::Then(Some(Run::Go { speed })))
+            }
+            input => self.input(input),
+        });
         match (&playing.now.state, playing.example()) {
-            (State::Failed(_), Some(_)) => self.change_session(notice(Topic::ExampleFailed)),
-            (State::Failed(_), None) => self.change_session(notice(Topic::ScenarioFailed)),
-            (State::Displaced, _) => self.change_session(notice(Topic::ScenarioDisplaced)),
+            (State::Failed(_), Some(_)) => self.notify(Topic::ExampleFailed, ""),
+            (State::Failed(_), None) => self.notify(Topic::ScenarioFailed, ""),
+            (State::Displaced, _) => self.notify(Topic::ScenarioDisplaced, ""),
             (State::Finished, Some(finished)) => {
                 self.change_view(ViewAction::Stepper(StepperAction::BeginAt(finished.phase())));
                 if finished == Example::Outage {

@@ -1,122 +1,182 @@
-//! Makes the cluster and the views follow the slide of a presentation.
+//! Starts and ends presentations, and makes the cluster and the views follow the slide.
 
 use std::rc::Rc;
 
-use protocol::lesson::{Mark, Part, ViewSelection};
-use protocol::slides::Slide;
-use protocol::view::Follow;
-use protocol::worker::ClusterKind;
-use protocol::{Command, Run, ViewKind};
+use protocol::slides::{Refusal, Script};
+use protocol::teach::{Job, JobResult};
+use protocol::worker::{ClusterKind, Request};
+use protocol::{Run, ViewKind};
 
-use super::{Effect, Page};
+use super::lesson::Opening;
+use super::{Before, Effect, JobPurpose, LessonUse, Page};
+use crate::Ptr;
 use crate::components::lesson::step;
+use crate::components::notice::Topic;
 use crate::frame::FrameAction;
+use crate::learn::{LessonSource, LinkedLesson};
 use crate::session::{Session, SessionAction};
-use crate::stepper::{Position, StepperAction};
+use crate::stepper::Position;
 use crate::teach::slides::{Motion, Origin, Show, SlideAction};
-use crate::view::{ClusterView, KeysAction, ViewAction};
-use crate::views::sizing::SizingAction;
+use crate::teach::{JobError, TeachTab, problems};
+use crate::view::{ClusterView, View, ViewAction};
+
+/// Something to do with a presentation.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SlideIntent {
+    /// Presents a script, from one of the teacher's tools.
+    Start(Script, TeachTab),
+    /// Presents the built-in lesson with this ID.
+    StartLesson(String),
+    /// See [`SlideAction::Forward`].
+    Forward,
+    /// See [`SlideAction::Back`].
+    Back,
+    /// Ends the presentation, and returns to where it was started.
+    End,
+}
 
 impl Page {
-    /// Does what a change of the session means for the presentation.
-    pub(super) fn follow_slides(&mut self, before: &Session) {
-        let slides = self.session.slides.clone();
-        if let Some(starting) = slides.starting.as_ref().filter(|_| slides.starting != before.slides.starting)
-        {
-            self.effects.push(Effect::Present(starting.deck.clone()));
-        }
-        // It could not be prepared, or another cluster has replaced it.
-        let was_active = before.slides.is_pending() || before.slides.show.is_some();
-        if was_active && !slides.is_pending() && slides.show.is_none() {
-            self.change_view(ViewAction::Frame(FrameAction::Present(false)));
-        }
-        let Some(show) = slides.show.filter(|show| Some(show) != before.slides.show.as_ref()) else { return };
-        let (slide, from) = (show.slide(), before.slides.show.as_ref());
-        let seek = |duration| Effect::Seek { to: slide.position, time: slide.time, duration };
-        match show.motion {
-            Motion::Forward(duration) => {
-                self.open_slide(&show, show.index);
-                self.effects.push(seek(duration));
+    pub(super) fn act_on_slides(&mut self, intent: SlideIntent) {
+        match intent {
+            SlideIntent::Start(script, tab) => self.prepare(script, Origin::Teach(tab)),
+            SlideIntent::StartLesson(id) => {
+                self.with_lessons(LessonUse::Present(id, Origin::Teach(TeachTab::Present)))
             }
-            Motion::Jump => self.effects.push(seek(0)),
-            Motion::Still if from.is_some_and(|from| from.motion == Motion::Jump) => {
-                self.restore_views(&show)
-            }
-            Motion::Still => self.select_evidence(slide),
+            SlideIntent::Forward => self.change_session(SessionAction::Slides(SlideAction::Forward)),
+            SlideIntent::Back => self.change_session(SessionAction::Slides(SlideAction::Back)),
+            SlideIntent::End => self.end_presentation(),
         }
     }
 
-    /// Opens the views of the slide with this index. A new step also drops the selections of the one before.
+    /// Enters presenter mode, and has the script divided into slides. A browser grants the full screen only at a click,
+    /// so the mode does not wait for them.
+    pub(super) fn prepare(&mut self, script: Script, origin: Origin) {
+        let job = Job::Present { script: script.clone(), lang: self.view.environment.lesson_lang() };
+        let script = Ptr::new(script);
+        self.change_session(SessionAction::Slides(SlideAction::Prepare(script.clone(), origin.clone())));
+        self.change_frame(FrameAction::Present(true));
+        self.effects.push(Effect::Jobs(vec![job], JobPurpose::Present(script, origin)));
+    }
+
+    pub(super) fn prepared(
+        &mut self,
+        script: Ptr<Script>,
+        origin: Origin,
+        outcome: Result<JobResult, JobError>,
+    ) {
+        let prepared = |deck| SessionAction::Slides(SlideAction::Prepared(script, deck));
+        let (topic, detail) = match outcome {
+            Ok(JobResult::Present(Ok(deck))) => return self.change_session(prepared(Some(deck))),
+            Ok(JobResult::Present(Err(Refusal::SolutionsHidden))) => (Topic::SolutionsHidden, String::new()),
+            Ok(JobResult::Present(Err(Refusal::Invalid(reason)))) => (Topic::PresentationFailed, reason),
+            failed => (Topic::PresentationFailed, problems::message(failed)),
+        };
+        self.change_session(prepared(None));
+        self.notify(topic, detail);
+        if let Origin::Teach(tab) = origin {
+            self.change_view(ViewAction::Teach(Some(tab)));
+        }
+    }
+
+    fn end_presentation(&mut self) {
+        let Some(origin) = self.session.slides.show.as_ref().map(|show| show.origin.clone()) else { return };
+        self.change_frame(FrameAction::Present(false));
+        match &origin {
+            Origin::Lesson(id, _) => {
+                let source = LessonSource::Id(id.clone());
+                self.open_link(LinkedLesson { source, is_shared: false, is_presented: false });
+            }
+            // The editor starts its preview.
+            Origin::Teach(TeachTab::Editor) => {}
+            Origin::Teach(_) | Origin::Link => self.request(Request::LeaveGuest),
+        }
+        if let Origin::Teach(tab) = origin {
+            self.change_view(ViewAction::Teach(Some(tab)));
+        }
+    }
+
+    /// Does what a change of the session means for the presentation.
+    pub(super) fn follow_slides(&mut self, before: &Before) {
+        let (slides, old) = (self.session.slides.clone(), &before.session.slides);
+        if let Some(starting) = slides.starting.as_ref().filter(|_| slides.starting != old.starting) {
+            self.post(Request::Present { log: starting.deck.log.clone().into() });
+        }
+        // It could not be prepared, or another cluster has replaced it.
+        if (old.is_pending() || old.show.is_some()) && !slides.is_pending() && slides.show.is_none() {
+            self.change_frame(FrameAction::Present(false));
+        }
+        let Some(show) = slides.show.filter(|show| Some(show) != old.show.as_ref()) else { return };
+        let slide = show.slide();
+        let (event, inputs, time) = (slide.position.event, slide.position.inputs, slide.time);
+        let seek = |duration| Request::Seek { event, inputs, time, duration };
+        match show.motion {
+            Motion::Forward(duration) => {
+                self.open_slide(&show, show.index);
+                self.post(seek(duration));
+            }
+            Motion::Jump => self.post(seek(0)),
+            Motion::Still if old.show.as_ref().is_some_and(|from| from.motion == Motion::Jump) => {
+                self.restore_views(&show)
+            }
+            Motion::Still => self.open(Opening { evidence: slide.evidence.as_ref(), ..Opening::default() }),
+        }
+    }
+
+    /// Opens the views of the slide with this index.
     fn open_slide(&mut self, show: &Show, index: usize) {
         let (slide, earlier) = (&show.deck.slides[index], &show.deck.slides[..index]);
         let id = self.session.lesson.as_ref().map(|lesson| lesson.about.id.clone());
         self.change_view(ViewAction::LessonStep(id.map(|id| (id, usize::from(slide.step)))));
-        if earlier.last().is_none_or(|before| before.step != slide.step) {
-            self.change_view(ViewAction::Stepper(StepperAction::Go(None, Position::Opening)));
-            self.change_view(ViewAction::Stepper(StepperAction::ShowStages(false)));
-            self.change_view(ViewAction::Keys(KeysAction::FollowWrites));
-            self.effects.push(Effect::Highlight(Box::default(), Vec::new()));
-        }
+        let start =
+            earlier.last().is_none_or(|before| before.step != slide.step).then_some(Position::Opening);
         // The teacher may have looked at another view.
         let named =
             earlier.iter().flat_map(|slide| slide.views.iter().chain(slide.evidence.iter().map(|e| &e.view)));
-        let kind = named.filter_map(|view| view.view).next_back().unwrap_or(ViewKind::Overview);
-        self.change_view(ViewAction::Lesson(
-            Box::new(ViewSelection { view: Some(kind), ..Default::default() }),
-            Vec::new(),
-        ));
-        for view in &slide.views {
-            self.change_view(ViewAction::Lesson(Box::new(view.clone()), Vec::new()));
-            self.effects.push(Effect::Highlight(Box::new(view.clone()), Vec::new()));
-        }
-        self.change_view(ViewAction::Frame(FrameAction::Drawer(false)));
-    }
-
-    fn select_evidence(&mut self, slide: &Slide) {
-        let Some(evidence) = &slide.evidence else { return };
-        let (view, selections) = (Box::new(evidence.view.clone()), evidence.selections.clone());
-        self.change_view(ViewAction::Lesson(view.clone(), selections.clone()));
-        self.effects.push(Effect::Highlight(view, selections));
-        if evidence.mark == Some(Mark::Part(Part::Conclusion)) {
-            self.change_view(ViewAction::Sizing(SizingAction::EnsureRun));
-        }
+        let kind = named.filter_map(|view| view.view).next_back().or(Some(ViewKind::Overview));
+        self.open(Opening { start, kind, views: slide.views.iter().collect(), evidence: None });
+        self.change_frame(FrameAction::Drawer(false));
     }
 
     /// Selects what all slides up to this one have selected, and nothing else. The request on screen may have been
     /// undone, so the last command is followed again.
     fn restore_views(&mut self, show: &Show) {
         let view = Rc::make_mut(&mut self.view);
-        (view.cluster, self.seen) = (ClusterView::default(), Default::default());
-        view.bytes = Default::default();
-        self.change_session(SessionAction::Follow(None));
-        self.send(protocol::View::Follow(Follow::Nothing));
-        for index in 0..=show.index {
+        (view.cluster, view.bytes) = (ClusterView::default(), Default::default());
+        self.unfollow();
+        for (index, slide) in show.deck.slides[..=show.index].iter().enumerate() {
             self.open_slide(show, index);
-            self.select_evidence(&show.deck.slides[index]);
+            self.open(Opening { evidence: slide.evidence.as_ref(), ..Opening::default() });
         }
+        self.follow_again();
     }
 
     /// Acts on the start and the end of presenter mode. It presents a lesson that runs or starts. A presentation's
     /// cluster runs while the mode is off, and returns to its slide with it.
-    pub(super) fn follow_presenter_mode(&mut self) {
+    pub(super) fn follow_presenter_mode(&mut self, before: &Before) {
+        fn script<'a>(session: &'a Session, view: &View) -> Option<(&'a String, Origin)> {
+            let lesson = session
+                .lesson
+                .as_ref()
+                .filter(|_| view.frame.presenting && session.kind == ClusterKind::Lesson)?;
+            let origin = Origin::Lesson(lesson.about.id.clone(), step::reading(lesson, view));
+            Some((session.course.running_text(&lesson.about.id)?, origin))
+        }
         let (session, is_on) = (self.session.clone(), self.view.frame.presenting);
-        let lesson = session.lesson.as_ref().filter(|_| is_on && session.kind == ClusterKind::Lesson);
-        let script = lesson.and_then(|lesson| Some((lesson, session.course.running_text(&lesson.about.id)?)));
-        if !self.seen_presenting.set(&(is_on, script.is_some())) {
+        let (script, had_script) =
+            (script(&session, &self.view), script(&before.session, &before.view).is_some());
+        if (is_on, script.is_some()) == (before.view.frame.presenting, had_script) {
             return;
         }
-        match (&session.slides.show, script) {
-            _ if session.slides.is_pending() && is_on => {}
-            _ if session.slides.is_pending() => Rc::make_mut(&mut self.session).slides.preparing = None,
-            (Some(show), _) if is_on && !show.is_on_script(&session.progress) => {
-                self.change_session(SessionAction::Slides(SlideAction::Forward))
+        if session.slides.is_pending() {
+            self.session_mut().slides.preparing.take_if(|_| !is_on);
+        } else if let Some(show) = &session.slides.show {
+            if !is_on {
+                self.run(Run::Go { speed: 1000 });
+            } else if !show.is_on_script(&session.progress) {
+                self.act_on_slides(SlideIntent::Forward);
             }
-            (Some(_), _) if !is_on => self.effects.push(Effect::Send(Command::Run(Run::Go { speed: 1000 }))),
-            (None, Some((lesson, text))) => {
-                let origin = Origin::Lesson(lesson.about.id.clone(), step::reading(lesson, &self.view));
-                self.effects.push(Effect::Prepare(text.clone(), origin));
-            }
-            _ => {}
+        } else if let Some((text, origin)) = script {
+            self.prepare(Script::Exercise(text.clone()), origin);
         }
     }
 }

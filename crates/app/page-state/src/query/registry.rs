@@ -8,14 +8,12 @@ use std::mem;
 use std::rc::Rc;
 
 use protocol::query::{AnyQuery, Query, QueryResult, Source, ValueQuery};
-use protocol::view::Follow;
-use protocol::{SubscriptionId, TraceId, View as Command, snapshot};
+use protocol::{SubscriptionId, View as Command, snapshot};
 
 use super::{Erased, QueryState};
 use crate::Ptr;
 use crate::session::Session;
 use crate::view::View;
-use crate::views::bytes::DecoderInput;
 
 /// Where a query is evaluated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,8 +39,6 @@ pub struct QueryContext {
     has_cluster: bool,
     cluster_number: u32,
     epoch: u32,
-    followed: Option<TraceId>,
-    decoder_input: Rc<DecoderInput>,
     /// The EncryptionConfiguration of the open file, if a file is open.
     file_config: Option<Rc<str>>,
     shows_file: bool,
@@ -55,8 +51,6 @@ impl QueryContext {
             has_cluster: session.has_cluster(),
             cluster_number: session.cluster_number,
             epoch: session.timeline.epoch,
-            followed: session.following.trace,
-            decoder_input: view.bytes.input.clone(),
             file_config: view.cluster.snapshot.file().map(|_| view.cluster.snapshot.config.clone()),
             shows_file: view.shown_file().is_some(),
         }
@@ -163,16 +157,6 @@ impl Registry {
     pub fn set_context(&mut self, new: QueryContext) {
         let old = mem::replace(&mut self.context, new.clone());
         let (replaced, configured) = (new.epoch != old.epoch, new.file_config != old.file_config);
-        if replaced && new.has_cluster {
-            self.outbox.push(Outgoing::Cluster(Command::UnsubscribeAll));
-        }
-        let input = &new.decoder_input;
-        if input.number > 0 && (replaced || input.number != old.decoder_input.number) {
-            self.outbox.push(Outgoing::Cluster(Command::SetDecoderInput { data: input.data.to_vec() }));
-        }
-        if let Some(trace) = new.followed.filter(|_| replaced) {
-            self.outbox.push(Outgoing::Cluster(Command::Follow(Follow::Trace(trace))));
-        }
         match &new.file_config {
             Some(text) if configured => {
                 self.outbox.push(Outgoing::File(snapshot::Request::Configure(text.to_string())))

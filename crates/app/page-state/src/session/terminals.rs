@@ -1,6 +1,6 @@
 //! The commands that are running in the terminals.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use protocol::TermId;
 
@@ -24,4 +24,13 @@ pub struct Terminals {
     pub running: BTreeMap<TermId, (String, u64)>,
     /// A request that the editor has not opened yet.
     pub edit: Option<EditRequest>,
+    /// The terminals in which a line has been entered since the last prompt.
+    pub(crate) entered: BTreeSet<TermId>,
+}
+
+impl Terminals {
+    /// Reports whether a terminal would run a line that is typed into it now.
+    pub fn is_idle(&self, term: TermId) -> bool {
+        !self.running.contains_key(&term) && !self.entered.contains(&term)
+    }
 }

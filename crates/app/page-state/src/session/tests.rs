@@ -22,7 +22,7 @@ fn notify(kind: NoticeKind) -> SessionAction {
 fn the_lifecycle_follows_the_worker() {
     let mut session = Rc::new(Session::default());
     for (action, expected) in [
-        (SessionAction::Reopening, Lifecycle::Reopening),
+        (SessionAction::Worker(Message::Reopening), Lifecycle::Reopening),
         (notify(NoticeKind::ProgressUnsaved), Lifecycle::Reopening),
         (response(Cause::Replaying, 0, vec![]), Lifecycle::Reopening),
         (response(Cause::Rewound, 9, vec![]), Lifecycle::Ready),
@@ -30,9 +30,9 @@ fn the_lifecycle_follows_the_worker() {
         (SessionAction::Rewinding(Some(7)), Lifecycle::Rewinding { to: Some(7) }),
         (response(Cause::Rewound, 8, vec![]), Lifecycle::Rewinding { to: Some(7) }),
         (response(Cause::Rewound, 7, vec![]), Lifecycle::Ready),
-        (SessionAction::Switching, Lifecycle::Switching),
+        (SessionAction::Worker(Message::Switching), Lifecycle::Switching),
         (notify(NoticeKind::Rejected), Lifecycle::Ready),
-        (SessionAction::Switching, Lifecycle::Switching),
+        (SessionAction::Worker(Message::Switching), Lifecycle::Switching),
         (response(Cause::Update, 7, vec![]), Lifecycle::Switching),
         (response(Cause::Started, 0, vec![]), Lifecycle::Ready),
     ] {
@@ -109,13 +109,21 @@ fn only_a_persistent_notice_outlasts_the_next() {
 
 #[test]
 fn the_notice_about_another_tab_follows_the_ownership() {
-    let mut session = running().reduce(SessionAction::Saved(7));
+    let mut session = running().reduce(SessionAction::Worker(Message::Saved { revision: 7 }));
     for (action, topic, saved) in [
-        (SessionAction::Ownership(Ownership::OtherTab), Some(Topic::OtherTab), None),
+        (
+            SessionAction::Worker(Message::Ownership { state: Ownership::OtherTab }),
+            Some(Topic::OtherTab),
+            None,
+        ),
         (SessionAction::Dismiss(Topic::OtherTab), None, None),
-        (SessionAction::Ownership(Ownership::OtherTab), None, None),
-        (SessionAction::Ownership(Ownership::Vacant), Some(Topic::UnsavedCopy), None),
-        (SessionAction::Ownership(Ownership::ThisTab), None, Some(7)),
+        (SessionAction::Worker(Message::Ownership { state: Ownership::OtherTab }), None, None),
+        (
+            SessionAction::Worker(Message::Ownership { state: Ownership::Vacant }),
+            Some(Topic::UnsavedCopy),
+            None,
+        ),
+        (SessionAction::Worker(Message::Ownership { state: Ownership::ThisTab }), None, Some(7)),
     ] {
         session = session.reduce(action);
         let shown: Vec<_> = session.visible_notices().map(|(topic, _)| *topic).collect();

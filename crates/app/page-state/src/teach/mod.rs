@@ -2,6 +2,7 @@
 
 pub mod class;
 pub mod drafts;
+pub mod editor;
 pub mod edits;
 pub mod goal_presets;
 pub mod library;
@@ -17,6 +18,21 @@ pub mod stage;
 use std::rc::Rc;
 
 use protocol::teach::{Job, Replay};
+
+use crate::Ptr;
+
+/// What the teacher's tools hold. It outlasts a cluster, such as that of a replay.
+#[derive(Clone, Debug, Default)]
+pub struct Teach {
+    /// The class's results.
+    pub results: Ptr<results::Results>,
+    /// The exercise editor.
+    pub editor: Ptr<editor::Editor>,
+    /// Whether the teacher's copies of exercises will outlast the page.
+    pub is_library_stored: bool,
+    /// Whether the result files of earlier visits have been requested.
+    pub(crate) has_loaded_class: bool,
+}
 
 /// Returns the time limit of a job, in seconds.
 pub fn time_limit(job: &Job) -> u32 {

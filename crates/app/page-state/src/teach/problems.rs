@@ -46,6 +46,11 @@ pub fn found(outcome: Result<JobResult, JobError>) -> Vec<Problem> {
     vec![Problem::at_line(0, message)]
 }
 
+/// Returns the same as one text.
+pub fn message(outcome: Result<JobResult, JobError>) -> String {
+    found(outcome).into_iter().map(|problem| problem.message).collect()
+}
+
 /// Returns the state of `text` and the problems to list. Until it is checked, those of empty fields are left out;
 /// `is_empty` gets the form's path of a field, such as `steps.0.text`.
 pub fn assess(

@@ -29,7 +29,7 @@ enum Run {
 }
 
 /// A recorded command.
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 struct Command {
     term: TermId,
     /// Its text, followed by the lines of its input.
@@ -41,7 +41,7 @@ struct Command {
     outcome: Option<(i32, Vec<SentRequest>)>,
 }
 
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 enum Deed {
     Command(Command),
     /// The moves of one control. Isolating a member cuts several links.
@@ -58,7 +58,7 @@ impl Deed {
 }
 
 /// One thing that the teacher has done.
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 struct Item {
     deed: Deed,
     /// The view that was open, and the number of the cluster's event, when it began.
@@ -112,7 +112,7 @@ impl Item {
 }
 
 /// What has been recorded.
-#[derive(Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Recording {
     items: Vec<Item>,
     now: RunProgress,
@@ -130,9 +130,14 @@ impl Recording {
 
     /// Makes the open view a step, in which nothing is run.
     pub fn look(&mut self) {
-        if !self.items.last().is_some_and(|last| last.deed == Deed::Look && last.stage == self.stage) {
+        if !self.has_look() {
             self.push(Deed::Look, 0);
         }
+    }
+
+    /// Reports whether the open view has just been made one.
+    pub fn has_look(&self) -> bool {
+        self.items.last().is_some_and(|last| last.deed == Deed::Look && last.stage == self.stage)
     }
 
     /// Forgets the last command or control, and what followed it.

@@ -81,6 +81,13 @@ pub struct Held {
     pub waiting: Vec<trace::Request>,
 }
 
+impl Held {
+    /// Returns the input that removes the hold.
+    pub fn release(&self) -> crate::Input {
+        crate::Input::Release { trace: self.trace, stage: self.stage, process: self.process.clone() }
+    }
+}
+
 /// One execution of a stage.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct StageSpan {

@@ -9,17 +9,17 @@ use crate::socket::RelayInfo;
 use crate::teach::FirstTry;
 use serde::{Deserialize, Serialize};
 #[cfg(not(test))]
-use serde_bytes::{ByteBuf, Bytes};
+use serde_bytes::ByteBuf;
 #[cfg(test)]
-use typescript::{Bytes, Bytes as ByteBuf};
+use typescript::Bytes as ByteBuf;
 
 /// A request from the page to the worker. A `boot` field is an encoded [`crate::host::Boot`].
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-pub enum Request<'a> {
+pub enum Request {
     /// Executes an encoded [`crate::Command`].
-    Command { bytes: &'a Bytes },
+    Command { bytes: ByteBuf },
     /// Restarts a failed download of the engine.
     RetryDownload,
     /// Moves to an event that has already happened, and pauses.
@@ -39,7 +39,7 @@ pub enum Request<'a> {
     /// Switches to the timeline that the last [`Message::Forked`] abandoned.
     SwitchTimeline,
     /// Starts a new cluster, and keeps the user's previous one as a backup.
-    Reset { boot: &'a Bytes },
+    Reset { boot: ByteBuf },
     /// Opens that backup. The cluster that it replaces becomes the backup.
     OpenBackup,
     /// Returns to the last cluster that a [`NoticeKind::GuestReplaced`] was about. Repeating it visits each in turn.
@@ -53,45 +53,45 @@ pub enum Request<'a> {
     /// Opens, paused, what the last [`NoticeKind::GuestFrozen`] or [`NoticeKind::AttemptFrozen`] was about.
     RetryGuest,
     /// Replaces the user's cluster with one from a file, and keeps a backup.
-    ImportCluster { bytes: &'a Bytes },
+    ImportCluster { bytes: ByteBuf },
     /// Requests the cluster as a [`Message::File`].
     ExportCluster,
     /// Requests a [`Message::ShareLink`], [`Message::ShareLesson`] or [`Message::ShareUnavailable`].
     /// `focus` is an encoded [`crate::view::Focus`].
-    Share { focus: &'a Bytes },
+    Share { focus: ByteBuf },
     /// Starts or resumes a lesson as a guest. With `keep_running`, does nothing if it is already running.
-    StartLesson { boot: &'a Bytes, keep_running: bool },
+    StartLesson { boot: ByteBuf, keep_running: bool },
     /// Starts a guest in which the scenario of an answer has been played. With `keep_edited`, does nothing if it is
     /// already running and has inputs of the user.
-    StartScenario { answer: &'a str, text: &'a str, keep_edited: bool },
+    StartScenario { answer: String, text: String, keep_edited: bool },
     /// Starts a guest with the [`crate::teach::Replay::log`] of a learner, at one of its `starts`.
-    Replay { boot: &'a Bytes, log: &'a Bytes, start: (u64, u32) },
+    Replay { boot: ByteBuf, log: ByteBuf, start: (u64, u32) },
     /// Starts a draft as a guest that is never saved, and replays the `log` of a [`crate::teach::Job::Solve`].
     Preview {
-        boot: &'a Bytes,
+        boot: ByteBuf,
         #[cfg_attr(test, ts(optional))]
-        log: Option<&'a Bytes>,
+        log: Option<ByteBuf>,
     },
     /// Starts a guest for the [`crate::slides::Deck::log`] of a presentation, paused before its first input.
-    Present { log: &'a Bytes },
+    Present { log: ByteBuf },
     /// Moves that guest to the position and the virtual time of a slide, and discards whatever else was done in it.
     /// Getting there is spread over `duration` ms. A [`Message::Arrived`] follows, unless another request takes over.
     Seek { event: u64, inputs: u32, time: u64, duration: u32 },
     /// Starts a guest on a [`crate::snapshot::Step::Copied`] of the file with this name. Nothing of it is saved.
-    StartBackup { file: &'a str, copy: &'a Bytes },
+    StartBackup { file: String, copy: ByteBuf },
     /// Returns to the user's own cluster.
     LeaveGuest,
     /// Requests the results of an assignment, given as boot messages, as a [`Message::File`]. Without any,
     /// it has the running lesson's.
-    ExportResult { learner: &'a str, assignment: Vec<ByteBuf> },
+    ExportResult { learner: String, assignment: Vec<ByteBuf> },
     /// Requests a [`Message::Progress`] for these exercises, now and after every change.
     LoadProgress { boots: Vec<ByteBuf> },
     /// Requests the progress of all lessons as a [`Message::File`].
-    ExportProgress { learner: &'a str },
+    ExportProgress { learner: String },
     /// Leaves the running lesson, and deletes all progress.
     ClearProgress,
     /// Merges a progress file into the stored progress.
-    ImportProgress { bytes: &'a Bytes },
+    ImportProgress { bytes: ByteBuf },
     /// Requests a [`Message::File`] for everything that was set aside because this version cannot read it.
     ExportUnreadable,
 }

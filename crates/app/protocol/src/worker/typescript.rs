@@ -15,7 +15,7 @@ use ts_rs::{Config, TS};
 const REGENERATE: &str = "cargo xtask generate types";
 
 /// Stands in for the types of `serde_bytes`, which do not implement [`TS`].
-#[derive(Debug, Serialize, Deserialize, TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(type = "Uint8Array<ArrayBuffer>")]
 pub struct Bytes;
 

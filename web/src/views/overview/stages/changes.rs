@@ -11,12 +11,12 @@ use crate::ui::Ui;
 
 /// Renders a table of the changes. Pointing at a row moves the mark to its value, and a click pins it.
 pub fn changes(ui: &Ui, highlight: &Highlight, changes: &[Change]) -> Html {
-    let (t, link) = (ui.t, ui.highlight.clone());
+    let (t, link) = (ui.t, ui.dispatcher.clone());
     let row = |change: &Change| {
         let path = std::rc::Rc::<str>::from(change.path.as_str());
-        let (link, over) = (ui.highlight.clone(), path.clone());
+        let (link, over) = (ui.dispatcher.clone(), path.clone());
         let onmouseenter = move |_| link.dispatch(HighlightAction::Hover(Some(over.clone())));
-        let link = ui.highlight.clone();
+        let link = ui.dispatcher.clone();
         let mark = highlight.is(&change.path).then_some("highlighted");
         html! {
             <tr {onmouseenter} onclick={move |_| link.dispatch(HighlightAction::Toggle(path.clone()))}>

@@ -18,13 +18,13 @@ use self::encodings::encodings;
 use self::members::members;
 use super::cluster_events::cluster_events;
 use super::{Scene, envelope};
-use crate::actions::{hold, step};
 use crate::components::glossary::Prose;
 use crate::components::placement::placement;
 use crate::components::size::Size;
 use crate::highlight::use_highlight;
 use crate::state::Ptr;
 use crate::state::frame::transport;
+use crate::state::page::SteppingIntent;
 use crate::state::stepper::{self, Position, Screen, StepperAction};
 use crate::ui::Seg;
 use i18n::{T, duration, explain, msg, say, terms};
@@ -233,7 +233,11 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
                 <p class="ink2">{ t.s(msg::PAYLOAD_UNUSED) }</p>
             } else if !steps.passed.is_empty() {
                 <div class="row gap">
-                    <button class="button" data-do="until" onclick={move |_| step::until(stage)}>
+                    <button
+                        class="button"
+                        data-do="until"
+                        onclick={scene.ui.on(SteppingIntent::Until(stage))}
+                    >
                         { say!(t, msg::PAYLOAD_UNTIL, stage = stage.name()) }
                     </button>
                 </div>
@@ -310,7 +314,7 @@ fn repetitions(scene: &Scene, shown: &StageSpan) -> Html {
 
 /// Offers to hold the request before its next stage, or to crash the leader.
 fn interventions(scene: &Scene) -> Html {
-    let (t, trace, speed) = (scene.ui.t, scene.path.request.trace, scene.speed);
+    let (t, trace) = (scene.ui.t, scene.path.request.trace);
     let leader = scene.cluster.leader().map(|m| m.name.clone());
     html! {
         <div class="row wrap">
@@ -319,7 +323,7 @@ fn interventions(scene: &Scene) -> Html {
                     class="button small"
                     data-do="hold"
                     title={t.s(msg::HOLD_TEXT)}
-                    onclick={move |_| hold::begin(trace, stage, speed)}
+                    onclick={scene.ui.on(SteppingIntent::Hold(trace, stage))}
                 >
                     { say!(t, msg::HOLD_HOLD, stage = stage.name()) }
                 </button>
@@ -328,7 +332,7 @@ fn interventions(scene: &Scene) -> Html {
                 <button
                     class="button small"
                     data-do="crash-leader"
-                    onclick={{ let leader = leader.clone(); move |_| hold::crash(&leader) }}
+                    onclick={scene.ui.on(protocol::Fault::Crash { process: leader.clone() })}
                 >
                     { say!(t, msg::FAULT_LEADER, process = leader) }
                 </button>

@@ -4,8 +4,8 @@ use protocol::query::WatchEvent;
 use trace::{KeyHistory, ProviderAttempt, ProviderResult};
 use yew::prelude::*;
 
-use crate::actions::step;
-use crate::state::stepper::{Position, StepperAction};
+use crate::state::page::SteppingIntent;
+use crate::state::stepper::Position;
 use crate::state::views::overview::following::title;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
@@ -77,11 +77,7 @@ pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
 /// Lists the events of a watch. A click follows the write that caused one, at the stage that sent it.
 pub fn watch_events(ui: &Ui, events: &[WatchEvent]) -> Html {
     let row = |event: &WatchEvent| {
-        let (ui, trace, span) = (ui.clone(), event.request.trace, event.span);
-        let onclick = move |_| {
-            step::follow(&ui, trace);
-            ui.stepper(StepperAction::Go(Some(trace), Position::Span(span)));
-        };
+        let onclick = ui.on(SteppingIntent::Select(event.request.trace, Position::Span(event.span)));
         html! { <li><button class="link" lang="en" {onclick}>{ title(&event.request) }</button></li> }
     };
     html! {

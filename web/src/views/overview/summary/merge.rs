@@ -123,7 +123,7 @@ fn name(ui: &Ui, highlight: &Highlight, field: &FieldName) -> Html {
         return html! { <th scope="row">{ text }</th> };
     };
     let act = |action: fn(std::rc::Rc<str>) -> HighlightAction| {
-        let (link, path) = (ui.highlight.clone(), path.clone());
+        let (link, path) = (ui.dispatcher.clone(), path.clone());
         move |_: MouseEvent| link.dispatch(action(path.clone()))
     };
     html! {

@@ -9,8 +9,8 @@ use yew::prelude::*;
 use super::super::token::content;
 use super::followed::Followed;
 use super::parts::{Part, parts};
-use crate::actions::changes;
 use crate::state::components::connection::watch_delay;
+use crate::state::page::SteppingIntent;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 
@@ -50,7 +50,7 @@ pub fn notify(ui: &Ui, followed: Followed, notify: &NotifySummary, cluster: &Clu
                                 <span class="reason">
                                     <button
                                         class="link"
-                                        onclick={changes::open(ui, ChangesAction::Reveal(write.id))}
+                                        onclick={ui.on(SteppingIntent::OpenChanges(ChangesAction::Reveal(write.id)))}
                                     >
                                         { i18n::changes::label(t, write) }
                                     </button>

@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 use super::parts::{Part, head, parts, path};
 use crate::components::diff::comparison;
+use crate::effects::query::use_query;
 use crate::highlight::other_object;
-use crate::query::use_query;
 use crate::ui::Ui;
 
 /// The lines of a missed write's diff that are shown at first.

@@ -109,7 +109,6 @@ pub fn cipher(scene: &Scene, highlight: &Highlight, cipher: &CipherSummary, fail
                         <TurnOnEncryption
                             ui={scene.ui.clone()}
                             resource={cipher.resource.clone()}
-                            paused={scene.paused}
                             done={t.s(msg::CIPHER_TURNED_ON)}
                         />
                     </section>

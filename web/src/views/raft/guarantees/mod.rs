@@ -3,6 +3,7 @@
 mod fault_strip;
 mod timeline;
 
+use protocol::Input;
 use protocol::WorkloadAction;
 use protocol::lesson::Part;
 use protocol::query::Member;
@@ -12,8 +13,8 @@ use yew::prelude::*;
 
 use self::timeline::Violation;
 use super::Props;
-use crate::actions::{cluster, step};
 use crate::dom;
+use crate::state::page::{ClusterIntent, SteppingIntent};
 use crate::ui::{Icon, Ui, icon};
 use i18n::{T, msg, num, say, terms};
 
@@ -79,10 +80,10 @@ fn switch(props: &Props, safeguard: Safeguard) -> Html {
     let about =
         if applies { t.s(terms::safeguard_about(safeguard)) } else { t.s(msg::SAFEGUARD_NO_APISERVER) };
     // The box follows the engine's state, which a rewind can change too.
-    let onclick = move |event: MouseEvent| {
-        event.prevent_default();
-        cluster::set_safeguard(safeguard, !enabled);
-    };
+    let onclick = props
+        .ui
+        .on(Input::Safeguard { safeguard, enabled: !enabled })
+        .reform(|e: MouseEvent| e.prevent_default());
     html! {
         <label class="guarantees-switch">
             <input
@@ -102,15 +103,7 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
     let active = phase.is_some_and(RunPhase::is_active);
     // A button that is disabled while it has the focus would lose it.
     let button = |action: WorkloadAction, enabled: bool| {
-        let (paused, speed) = (props.paused, props.speed);
-        let onclick = move |_| {
-            if enabled {
-                cluster::control_workload(action);
-                if paused {
-                    cluster::run(speed);
-                }
-            }
-        };
+        let onclick = enabled.then(|| props.ui.on(ClusterIntent::Workload(action)));
         html! {
             <button
                 class="button small"
@@ -139,7 +132,7 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
 
 fn rewind(ui: &Ui, event: u64) {
     dom::focus("[data-workload]");
-    step::to_before_input(ui, event);
+    ui.dispatch(SteppingIntent::RewindBeforeInput(event));
 }
 
 fn status(t: T, run: Option<&WorkloadRun>) -> Html {

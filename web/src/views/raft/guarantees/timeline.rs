@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::fault_strip::condition_name;
-use crate::actions::changes;
+use crate::state::page::SteppingIntent;
 use crate::state::views::raft::guarantees::timeline::grid_lines;
 use crate::ui::Ui;
 use i18n::{T, msg, say, terms};
@@ -91,8 +91,7 @@ fn reveal(root: &NodeRef, first: bool) -> Option<()> {
 
 /// Returns a handler that shows an operation's request in Overview, if its trace is still there.
 fn open(ui: &Ui, operation: &Operation) -> Option<Callback<MouseEvent>> {
-    let (ui, trace) = (ui.clone(), operation.trace?);
-    Some(Callback::from(move |_| changes::step_through(&ui, trace)))
+    Some(ui.on(SteppingIntent::StepThrough(operation.trace?)))
 }
 
 fn client_name(t: T, client: u32) -> String {

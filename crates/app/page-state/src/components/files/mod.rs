@@ -3,14 +3,16 @@
 pub mod handler;
 mod key_material;
 pub mod rules;
+pub mod samples;
 pub mod upload;
 
 use std::rc::Rc;
 
 use protocol::query::FileEntry;
 
-use crate::components::files::handler::Handler;
+use crate::Ptr;
 use crate::components::files::rules::{HOME, OpenError, Taken, abbreviate, file_name, parent};
+use crate::components::files::upload::{Target, Upload};
 use crate::view::{Panel, View};
 
 /// A file operation that is waiting for the user.
@@ -25,12 +27,12 @@ pub enum Prompt {
         /// Its contents.
         text: Rc<str>,
     },
-    /// A file from the user's computer contains keys. Only `confirm` holds its contents, and delivers them.
+    /// A file from the user's computer contains keys, and is not delivered until the user confirms.
     ContainsKeys {
-        /// The file's name.
-        name: String,
-        /// Accepts the file.
-        confirm: Handler<()>,
+        /// Where it is to go.
+        target: Target,
+        /// The file.
+        upload: Ptr<Upload>,
     },
     /// Asks for a file's new name.
     Rename {
@@ -87,6 +89,7 @@ impl Files {
 }
 
 /// A change to the [`Files`].
+#[derive(Clone)]
 pub enum FilesAction {
     /// Lists a folder.
     Browse(String),

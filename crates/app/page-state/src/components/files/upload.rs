@@ -1,13 +1,48 @@
 //! Decides where a file from the user's computer goes, whether it was dropped or chosen.
 
+use std::any::Any;
+
 use i18n::{Msg, msg};
 use protocol::ViewKind;
+use serde::Deserialize;
+use serde_bytes::ByteBuf;
 
+use crate::Ptr;
 use crate::components::files::handler::Handler;
 use crate::components::files::key_material::contains_keys;
 use crate::components::files::rules::MAX_MIB;
 use crate::components::snapshot::Status;
 use crate::view::{Subject, View};
+
+/// The browser's `File`, which only an effect can read.
+pub type BrowserFile = Ptr<Box<dyn Any>>;
+
+/// What the user chose or dropped.
+#[derive(Debug)]
+pub struct Upload {
+    /// Its name on the user's computer.
+    pub name: String,
+    /// The whole file.
+    pub file: BrowserFile,
+    /// The contents. Only their start if the file is too large, and empty after any other `error`.
+    pub bytes: ByteBuf,
+    /// Why it was not read completely.
+    pub error: Option<UploadError>,
+}
+
+/// See [`Upload::error`].
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum UploadError {
+    /// It exceeds [`Target::limit_mib`].
+    TooLarge,
+    /// It is a folder.
+    Folder,
+    /// The browser could not read it.
+    Unreadable,
+    /// There is more than one file.
+    Several,
+}
 
 /// A control that accepts a file.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,8 +67,8 @@ pub enum Target {
     Progress,
     /// The exercise editor. The handler adds a draft.
     Drafts(Handler<String>),
-    /// The exercises that results are graded against. The handler gets the whole file.
-    TeachersCopy(Handler<String>),
+    /// The exercises that results are graded against.
+    TeachersCopy,
 }
 
 impl Target {
@@ -68,7 +103,7 @@ impl Target {
     /// Reports whether the user must confirm before this target gets a file, because it would save the keys in it.
     pub fn needs_warning(&self, contents: &[u8]) -> bool {
         match self {
-            Target::Editor | Target::Exercise | Target::Drafts(_) | Target::TeachersCopy(_) => {
+            Target::Editor | Target::Exercise | Target::Drafts(_) | Target::TeachersCopy => {
                 str::from_utf8(contents).is_ok_and(contains_keys)
             }
             Target::Snapshot | Target::OtherSnapshot => false,
@@ -101,7 +136,7 @@ impl Target {
             Target::Exercise => msg::DROP_EXERCISE,
             Target::Progress => msg::DROP_PROGRESS,
             Target::Drafts(_) => msg::DROP_DRAFT,
-            Target::TeachersCopy(_) => msg::RESULTS_COPIES_ADD,
+            Target::TeachersCopy => msg::RESULTS_COPIES_ADD,
         }
     }
 }

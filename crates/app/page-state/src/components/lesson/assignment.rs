@@ -55,11 +55,30 @@ impl Assignment {
             ..built_in(&exercise.text)
         })
     }
+}
 
-    /// Moves or adds the assignment to the start of a list.
-    pub fn put_first(&self, all: &mut Vec<Assignment>) {
-        all.retain(|other| other.exercises != self.exercises);
-        all.insert(0, self.clone());
+/// A change to the stored assignments.
+#[derive(Debug, PartialEq)]
+pub enum AssignmentChange {
+    /// Moves or adds one to the start.
+    PutFirst(Assignment),
+    /// Removes the one with these exercises.
+    Remove(Vec<Exercise>),
+    /// Clears the learner's name in all.
+    ForgetLearner,
+}
+
+impl AssignmentChange {
+    /// Applies it.
+    pub fn apply(self, all: &mut Vec<Assignment>) {
+        match self {
+            AssignmentChange::PutFirst(assignment) => {
+                all.retain(|other| other.exercises != assignment.exercises);
+                all.insert(0, assignment);
+            }
+            AssignmentChange::Remove(exercises) => all.retain(|other| other.exercises != exercises),
+            AssignmentChange::ForgetLearner => all.iter_mut().for_each(|each| each.learner.clear()),
+        }
     }
 }
 
@@ -97,7 +116,7 @@ pub(crate) mod tests {
     #[test]
     fn opening_an_assignment_keeps_the_others() {
         let mut all = Vec::new();
-        ["aa", "bc", "aa"].into_iter().for_each(|ids| of(ids).put_first(&mut all));
+        ["aa", "bc", "aa"].into_iter().for_each(|ids| AssignmentChange::PutFirst(of(ids)).apply(&mut all));
         assert_eq!(all, [of("aa"), of("bc")]);
         assert_eq!(
             ["a", "b", "d"].map(|id| find(&all, id, Some(1))),
@@ -111,7 +130,7 @@ pub(crate) mod tests {
         large.exercises[0].text = "b".repeat(BUDGET);
         let mut all = vec![large.clone()];
         assert_eq!((keep_within_budget(&mut all, &[]), all.len()), (None, 1));
-        of("a").put_first(&mut all);
+        all.insert(0, of("a"));
         assert_eq!(keep_within_budget(&mut all, std::slice::from_ref(&large)), Some(of("a")));
         assert_eq!(all, [large]);
     }

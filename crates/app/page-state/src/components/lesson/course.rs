@@ -7,10 +7,19 @@ pub use protocol::worker::{LessonProgress, RunningLesson};
 
 use crate::Ptr;
 use crate::components::lesson::assignment::{self, Assignment, Exercise};
-use crate::components::notice::Topic;
+use crate::learn::catalog::Catalog;
 
 /// The most exercises in one assignment.
-const MAX_EXERCISES: usize = 50;
+pub(crate) const MAX_EXERCISES: usize = 50;
+
+/// The names under which the browser stores the fields of a [`Course`].
+pub(crate) mod pref {
+    pub const LEARNER: &str = "name";
+    /// It lets the start screen name the next lesson without downloading the course.
+    pub const NEXT_LESSON: &str = "lesson.next";
+    pub const LAST_EXERCISE: &str = "assignment.exercise";
+    pub const PRACTICE: &str = "lesson.practice";
+}
 
 /// The summary or the errors of each of several exercises.
 pub type Summaries = Vec<Result<LessonSummary, String>>;
@@ -96,8 +105,12 @@ pub struct Course {
     pub naming: Option<(Ptr<Assignment>, usize)>,
     /// The text of a link or file that is being validated.
     pub opened: Option<Ptr<String>>,
-    /// Those of its [`documents`]; empty until they have been parsed.
-    pub opened_summaries: Ptr<Summaries>,
+    /// The index, in the first assignment, of the exercise started last, unless a built-in one has been started since.
+    pub last_exercise: Option<usize>,
+    /// The practice variant of the built-in exercise started last, for a reload.
+    pub practice: Option<u16>,
+    /// The answers, once a link to one has needed them.
+    pub catalog: Option<Ptr<Catalog>>,
     /// The progress of each of [`Course::boots`].
     pub progress: Ptr<Vec<Option<LessonProgress>>>,
     /// The IDs of the exercises that were finished in a version or variant that is not among [`Course::boots`].
@@ -114,20 +127,12 @@ pub struct Course {
 
 /// A change to the [`Course`].
 pub enum CourseAction {
-    /// Sets the learner's name.
-    Learner(String),
     /// The built-in lessons have loaded.
     BuiltIn(Vec<String>),
     /// Replaces the assignments.
     Assign(Vec<Assignment>),
     /// Sets [`Course::naming`].
     Naming(Option<(Ptr<Assignment>, usize)>),
-    /// Starts or ends the validation of a link or file.
-    Opened(Option<String>),
-    /// Sets [`Course::summaries`].
-    Summaries(Summaries),
-    /// Sets [`Course::opened_summaries`].
-    OpenedSummaries(Summaries),
     /// The worker has reported the stored progress.
     Progress {
         /// See [`Course::progress`].
@@ -137,10 +142,6 @@ pub enum CourseAction {
         /// See [`Course::running`].
         running: Option<RunningLesson>,
     },
-    /// Restores [`Course::next_lesson`] from the last visit.
-    NextLesson(NextLesson),
-    /// Sets [`Course::imported`].
-    Imported(u32),
 }
 
 /// Splits an assignment into its exercises.
@@ -152,6 +153,18 @@ pub fn split(assignment: &str) -> Vec<String> {
 pub fn documents(text: &str) -> Vec<String> {
     let all = Some(exercises(text)).filter(|all| !all.is_empty()).unwrap_or(vec![(0, text)]);
     all.into_iter().take(MAX_EXERCISES).map(|(before, text)| "\n".repeat(before) + text).collect()
+}
+
+/// Returns the exercises of a file, given the summaries of its [`documents`], or else all their errors.
+pub(crate) fn validated(text: &str, summaries: Summaries) -> Result<Vec<Exercise>, String> {
+    let errors: Vec<String> = summaries.iter().cloned().filter_map(Result::err).collect();
+    let exercise = |(about, text): (LessonSummary, _)| Exercise {
+        id: about.id,
+        text,
+        has_variables: about.has_variables,
+    };
+    let exercises = summaries.into_iter().flatten().zip(split(text)).map(exercise);
+    if errors.is_empty() { Ok(exercises.collect()) } else { Err(errors.join("\n")) }
 }
 
 /// What follows a finished lesson.
@@ -166,10 +179,22 @@ pub enum Next {
 }
 
 impl Course {
+    /// Returns it as the last visit has left it. `stored` reads a preference.
+    pub fn load(stored: impl Fn(&str) -> Option<String>) -> Course {
+        let stored = |name| stored(name).unwrap_or_default();
+        Course {
+            learner: stored(pref::LEARNER),
+            next_lesson: NextLesson::from_pref(&stored(pref::NEXT_LESSON)),
+            last_exercise: stored(pref::LAST_EXERCISE).parse().ok(),
+            practice: stored(pref::PRACTICE).parse().ok(),
+            ..Course::default()
+        }
+    }
+
     /// Applies an action.
     pub fn apply(&mut self, action: CourseAction) {
         match action {
-            CourseAction::Learner(name) => self.learner = name,
+            CourseAction::BuiltIn(_) if !self.built_in.is_empty() => {}
             CourseAction::BuiltIn(files) => self.built_in = Ptr::new(files),
             CourseAction::Naming(naming) => self.naming = naming,
             CourseAction::Assign(all) if all == **self.assignments => {}
@@ -177,13 +202,6 @@ impl Course {
                 self.summaries = Ptr::default();
                 (self.assignments, self.progress, self.running) = (Ptr::new(all), Ptr::default(), None)
             }
-            CourseAction::Opened(text) => {
-                (self.opened, self.opened_summaries) = (text.map(Ptr::new), Ptr::default())
-            }
-            CourseAction::Summaries(all) => self.summaries = Ptr::new(all),
-            CourseAction::OpenedSummaries(all) => self.opened_summaries = Ptr::new(all),
-            CourseAction::Imported(count) => self.imported = Some(count),
-            CourseAction::NextLesson(next) => self.next_lesson = next,
             CourseAction::Progress { lessons: all, finished, running } => {
                 (self.progress, self.finished, self.running) = (Ptr::new(all), Ptr::new(finished), running);
                 if self.knows_progress() {
@@ -275,24 +293,6 @@ impl Course {
         let index = (running + 1..self.built_in.len()).find(is_on_path)?;
         let is_challenge = followed_lesson(&self.built_in[index]).is_some();
         Some(if is_challenge { Next::Challenge(index) } else { Next::Lesson(index) })
-    }
-
-    /// Returns the exercises of the opened file, or the notice that rejects it, once the engine has parsed them.
-    pub fn validated(&self) -> Option<Result<Vec<Exercise>, (Topic, String)>> {
-        let texts = split(self.opened.as_ref()?);
-        let parsed = || self.opened_summaries.iter().cloned();
-        let errors: Vec<String> = parsed().filter_map(Result::err).collect();
-        let exercise = |(about, text): (LessonSummary, _)| Exercise {
-            id: about.id,
-            text,
-            has_variables: about.has_variables,
-        };
-        Some(match texts.len() {
-            count if count > MAX_EXERCISES => Err((Topic::TooManyExercises, String::new())),
-            _ if self.opened_summaries.is_empty() => return None,
-            _ if errors.is_empty() => Ok(parsed().flatten().zip(texts).map(exercise).collect()),
-            _ => Err((Topic::InvalidExercise, errors.join("\n"))),
-        })
     }
 }
 

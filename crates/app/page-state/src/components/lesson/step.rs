@@ -26,6 +26,22 @@ pub fn reading(lesson: &Lesson, view: &View) -> usize {
     }
 }
 
+/// Reports whether the step with this index is the one that the engine is at.
+pub fn is_current(lesson: &Lesson, index: usize) -> bool {
+    !lesson.done && index + 1 == lesson.steps.len()
+}
+
+/// Returns the index of the first action that is due.
+pub fn current_index(step: &Step) -> Option<usize> {
+    step.current().map(|(index, _)| index)
+}
+
+/// Returns the index of the last action whose turn has come and that opens a view.
+pub fn viewed_action(step: &Step) -> Option<usize> {
+    let reached = step.actions.iter().take_while(|action| action.status != ActionStatus::Later).count();
+    step.actions[..reached].iter().rposition(|action| action.view.is_some())
+}
+
 /// Returns the index of the step that an attempt is at in an earlier position.
 pub fn step_at(lesson: &Lesson, position: Position) -> usize {
     let has_started = |step: &Step| (step.event, step.inputs) <= (position.event, position.inputs);

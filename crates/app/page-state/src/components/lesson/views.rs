@@ -34,18 +34,23 @@ impl View {
     /// Returns the item of this kind that the user has selected, and could confirm as an answer. `field` is the field
     /// that was selected last.
     pub fn selected(&self, kind: SelectionKind, path: &Path, field: Option<&str>) -> Option<Selection> {
-        let selection = match (kind, self.cluster.picked.as_deref(), self.stepper.cursor(path).screen) {
-            (SelectionKind::Field, ..) => Selection::Field(field?.to_owned()),
+        let selection = match (kind, self.picked(path)) {
+            (SelectionKind::Field, _) => Selection::Field(field?.to_owned()),
             // Looking through a key's history leaves the key selected.
-            (SelectionKind::Key, Some(Pick::Item(Selection::Revision { key, .. })), _) => {
-                Selection::Key(key.clone())
-            }
-            (_, Some(Pick::Item(selection)), _) => selection.clone(),
-            (_, Some(Pick::Move), Screen::Phase(phase)) => Selection::Phase(phase),
-            (_, Some(Pick::Move), Screen::Client) => Selection::Phase(trace::Phase::Client),
-            _ => return None,
+            (SelectionKind::Key, Some(Selection::Revision { key, .. })) => Selection::Key(key),
+            (_, picked) => picked?,
         };
         (selection.kind() == kind).then_some(selection)
+    }
+
+    /// Returns the user's latest selection. `path` is that of the followed request.
+    pub(crate) fn picked(&self, path: &Path) -> Option<Selection> {
+        match (self.cluster.picked.as_deref()?, self.stepper.cursor(path).screen) {
+            (Pick::Item(selection), _) => Some(selection.clone()),
+            (Pick::Move, Screen::Phase(phase)) => Some(Selection::Phase(phase)),
+            (Pick::Move, Screen::Client) => Some(Selection::Phase(trace::Phase::Client)),
+            (Pick::Move, _) => None,
+        }
     }
 
     /// Returns what an action selects, if it is a selection that a find action can ask for.

@@ -5,7 +5,7 @@ pub mod primary;
 
 use protocol::explanation::changes::Cursor;
 use protocol::explanation::command::{Mark, ObjectRow, RowKind, RowResult};
-use protocol::query::Steps;
+use protocol::query::{Steps, Stride};
 use protocol::{TermId, TraceId, ViewKind};
 use trace::{Phase, Stage};
 
@@ -13,6 +13,36 @@ use crate::session::Session;
 use crate::stepper::{Position, Screen};
 use crate::view::View;
 use crate::views::overview::picture::is_start_screen;
+
+/// The selectable speeds of virtual time, in thousandths of real time, with their labels.
+pub const SPEEDS: [(u32, &str); 6] =
+    [(10, "×0.01"), (100, "×0.1"), (1_000, "×1"), (10_000, "×10"), (100_000, "×100"), (1_000_000, "×1000")];
+
+/// How long Play shows a phase, and a stage or a message, in ms.
+const PLAY_PHASE: u32 = 3000;
+const PLAY_STAGE: u32 = 1500;
+
+/// Reports whether the last step of a finished request is shown.
+pub fn is_at_end(session: &Session, view: &View) -> bool {
+    let steps = &session.path.steps;
+    steps.finished && view.stepper.cursor(&session.path).step == steps.passed.len().checked_sub(1)
+}
+
+/// Returns for how many ms Play shows the present position, with a value that identifies that position. Returns `None`
+/// if there is no next one.
+pub fn playback(session: &Session, view: &View) -> Option<(u32, impl PartialEq + use<>)> {
+    let step = view.stepper.cursor(&session.path).step;
+    // In the Raft view, Play steps by message and has no end.
+    let message =
+        steps_by_message(session, view).then_some(session.paused().then_some(session.progress.event));
+    let has_next =
+        (message.is_some() || step.is_some() && !is_at_end(session, view)) && session.held().is_none();
+    // After the last write, Play waits for one interval: the selection may be on its way to the first.
+    let write = write_cursor(view).map(|cursor| cursor.selected);
+    let delay =
+        if view.stepper.stride == Stride::Phase && message.is_none() { PLAY_PHASE } else { PLAY_STAGE };
+    (has_next || write.is_some()).then_some((delay, (step, message, write)))
+}
 
 /// Reports whether Back, Play and Next are shown: in the views that they move through, and elsewhere while something is
 /// being stepped, held or rewound.

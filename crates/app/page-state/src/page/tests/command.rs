@@ -28,19 +28,17 @@ impl Page {
         let writer = Writer { command: command(n), request: Some(n), written: written(n) };
         let writer = writes.then_some(writer).or(self.session.now.writer.clone());
         self.report_now(Now { command: Some(command(n)), typed: Some(n), writer, ..Now::default() });
-        self.render();
     }
 
     fn choose(&mut self, n: u64) {
-        self.report(SessionAction::ChooseCommand(command(n), Some(n)));
+        self.tell(SessionAction::ChooseCommand(command(n), Some(n)));
         let request = Request { trace: n, run: Some(n), ..Request::default() };
         let path = Path { request, written: written(n), ..fixtures::path(&fixtures::GET, None) };
-        self.report(SessionAction::Path(Some(Ptr::new(path))));
-        self.render();
+        self.tell(SessionAction::Path(Some(Ptr::new(path))));
     }
 
     fn named(&mut self, kind: ViewKind) -> Option<Named> {
-        self.act(ViewAction::Show(kind));
+        self.tell(ViewAction::Show(kind));
         Named::of(&self.session, &self.view, None)
     }
 
@@ -53,9 +51,8 @@ impl Page {
         self.enter(n, true);
         let explanation =
             CommandExplanation { run: n, mark, file: Some(path.into()), ..CommandExplanation::default() };
-        self.report(SessionAction::Command(Some(Ptr::new(explanation))));
-        self.render();
-        self.act(ViewAction::Editor(DocumentAction::Wanted(Some(path.into()))));
+        self.tell(SessionAction::Command(Some(Ptr::new(explanation))));
+        self.tell(ViewAction::Editor(DocumentAction::Wanted(Some(path.into()))));
     }
 }
 
@@ -84,15 +81,10 @@ fn the_views_of_writes_stay_on_the_newest_write_unless_a_command_is_chosen() {
     assert_eq!(selected.changes.selection.scope, Some(Scope::Command(1)));
 
     page.enter(4, false);
-    page.render();
     assert_eq!(named(&mut page), runs([4, 4, 2, 2, 2, 2]));
     let selected = &page.view.cluster;
     assert_eq!((selected.keys.key.as_deref(), selected.keys.revision), (Some(&b"/2"[..]), Some(2)));
     assert_eq!((&selected.encryption.compared[0], selected.changes.selection.scope), (&None, None));
-    page.render();
-    let (session, view) = (page.session.clone(), page.view.clone());
-    assert_eq!(page.render(), []);
-    assert!(Rc::ptr_eq(&session, &page.session) && Rc::ptr_eq(&view, &page.view), "it would render forever");
 }
 
 #[test]
@@ -100,12 +92,12 @@ fn bytes_shows_a_read_only_if_the_user_asks_for_it() {
     let mut page = cluster();
     page.enter(1, true);
     page.enter(2, false);
-    page.act(ViewAction::Show(Bytes));
-    page.act(ViewAction::Bytes(BytesAction::Subject(Subject::Request)));
+    page.tell(ViewAction::Show(Bytes));
+    page.tell(ViewAction::Bytes(BytesAction::Subject(Subject::Request)));
     assert_eq!(inspected::request(&page.session, &page.view), Some(1));
-    page.report(SessionAction::KeepCommand);
+    page.tell(SessionAction::KeepCommand);
     assert_eq!(inspected::request(&page.session, &page.view), Some(2));
-    page.act(ViewAction::Bytes(BytesAction::Subject(Subject::Pasted)));
+    page.tell(ViewAction::Bytes(BytesAction::Subject(Subject::Pasted)));
     assert_eq!(page.named(Bytes), None);
 }
 
@@ -113,15 +105,15 @@ fn bytes_shows_a_read_only_if_the_user_asks_for_it() {
 fn the_line_says_if_another_key_or_revision_is_drawn() {
     let mut page = cluster();
     page.enter(1, true);
-    page.act(ViewAction::Show(Keys));
+    page.tell(ViewAction::Show(Keys));
     let history = [1, 5].map(|mod_revision| KeyRow { mod_revision, ..KeyRow::default() }).into();
     let key =
         Key { history, key: b"/1".into(), compacted: 0, revision: 5, omitted: [0; 2], writes: Vec::new() };
     let instead = |page: &Page| Instead::of(&page.session, &page.view, Some(&key), None);
     assert_eq!(instead(&page), None);
-    page.act(ViewAction::Keys(KeysAction::Revision(None)));
+    page.tell(ViewAction::Keys(KeysAction::Revision(None)));
     assert_eq!(instead(&page), Some(Instead::Revision(5)));
-    page.act(ViewAction::Keys(KeysAction::Select(Some(b"/other"[..].into()))));
+    page.tell(ViewAction::Keys(KeysAction::Select(Some(b"/other"[..].into()))));
     assert_eq!(instead(&page), Some(Instead::Key));
 }
 
@@ -129,8 +121,8 @@ fn the_line_says_if_another_key_or_revision_is_drawn() {
 fn changes_names_what_it_draws_and_only_a_new_write_replaces_that() {
     let mut page = cluster();
     page.enter(2, true);
-    page.act(ViewAction::Show(ViewKind::Changes));
-    page.act(ViewAction::Changes(ChangesAction::Reveal(7)));
+    page.tell(ViewAction::Show(ViewKind::Changes));
+    page.tell(ViewAction::Changes(ChangesAction::Reveal(7)));
     let line = |count| ScopeLine { text: "a; b".into(), count, run: Some(1) };
     let named = |count| {
         Named::of(&page.session, &page.view, Some(&Changes { line: Some(line(count)), ..Changes::default() }))
@@ -140,7 +132,7 @@ fn changes_names_what_it_draws_and_only_a_new_write_replaces_that() {
     assert_eq!(page.view.cluster.changes.selection.write, Some(7));
     page.enter(4, true);
     assert_eq!(page.view.cluster.changes.selection.write, None);
-    page.act(ViewAction::Changes(ChangesAction::Scope(Some(Scope::Everything))));
+    page.tell(ViewAction::Changes(ChangesAction::Scope(Some(Scope::Everything))));
     page.enter(5, true);
     assert_eq!(page.view.cluster.changes.selection.scope, Some(Scope::Everything));
 }
@@ -148,13 +140,13 @@ fn changes_names_what_it_draws_and_only_a_new_write_replaces_that() {
 #[test]
 fn the_editor_shows_a_commands_file_without_coming_forward_or_hiding_unapplied_text() {
     let mut page = cluster();
-    page.act(ViewAction::Frame(FrameAction::Show(Tab::Detail)));
+    page.tell(ViewAction::Frame(FrameAction::Show(Tab::Detail)));
     let frame = page.view.frame.clone();
     page.apply_file(1, "~/b.yaml");
     assert_eq!((page.text(), &page.view.frame), ("~/b.yaml", &frame));
     page.type_text("mine");
     page.apply_file(2, "~/c.yaml");
-    page.act(ViewAction::Editor(DocumentAction::Written));
+    page.tell(ViewAction::Editor(DocumentAction::Written));
     page.read_file(3, "~/b.yaml", Mark::Failure);
     page.apply_file(4, "~/c.yaml");
     assert_eq!(page.text(), "mine");
@@ -162,9 +154,9 @@ fn the_editor_shows_a_commands_file_without_coming_forward_or_hiding_unapplied_t
     page.apply_file(6, "~/c.yaml");
     assert_eq!(page.text(), "~/c.yaml");
 
-    page.act(ViewAction::Editor(DocumentAction::ReadByCommand("~/d.yaml".into())));
+    page.tell(ViewAction::Editor(DocumentAction::ReadByCommand("~/d.yaml".into())));
     page.type_text("typed before the file has arrived");
-    page.act(ViewAction::Editor(DocumentAction::Wanted(Some("d".into()))));
+    page.tell(ViewAction::Editor(DocumentAction::Wanted(Some("d".into()))));
     assert_eq!(page.text(), "typed before the file has arrived");
 }
 
@@ -187,15 +179,13 @@ fn rewinding_shows_the_command_of_that_moment() {
     let mut page = cluster();
     [1, 2, 3].into_iter().for_each(|n| page.enter(n, true));
     for (event, newest) in [(6, Some(2)), (1, None), (9, Some(3))] {
-        assert!(
-            update(&mut page, Message::Session(SessionAction::ShowMoment(event)))
-                .contains(&Effect::Rewind(event))
+        assert_eq!(
+            page.tell(SteppingIntent::ShowMoment(event)),
+            [Effect::Post(worker::Request::Rewind { event })]
         );
         page.respond(response(Cause::Rewound, event));
         // The results of queries arrive later.
-        page.render();
         page.report_now(Now { command: newest.map(command), typed: newest, ..Now::default() });
-        page.render();
         assert_eq!((page.session.run(), page.session.following.trace), (newest, newest));
     }
 }

@@ -1,6 +1,6 @@
 //! The page's part in an example or a Raft scenario. `lesson` tests the moves.
 
-use protocol::scenario::{self, Caption, RaftScenario, ScenarioId, State, Turn};
+use protocol::scenario::{self, Caption, Example, RaftScenario, ScenarioId, State, Turn};
 use protocol::{Fault, Mode};
 
 use super::*;
@@ -18,16 +18,14 @@ fn paused() -> State {
 fn playing(id: ScenarioId) -> Page {
     let mut page = running(ClusterKind::Own);
     page.reach(Cause::Update, 10, 10, RUNNING);
-    page.act(ViewAction::Scenario(ScenarioAction::Start(scenario::Position::start(id, 1, ""))));
-    assert_eq!(page.render(), [GO]);
+    assert_eq!(page.tell(ClusterIntent::StartScenario(id)), [GO]);
     page
 }
 
 impl Page {
     fn reach(&mut self, cause: Cause, event: u64, newest: u64, mode: Mode) {
         let progress = RunProgress { event, mode, ..RunProgress::default() };
-        self.report(SessionAction::Response(Response { progress, newest, ..response(cause, event) }));
-        self.render();
+        self.tell(SessionAction::Response(Response { progress, newest, ..response(cause, event) }));
     }
 
     /// Returns a turn from the present position to a step. The first step is slow.
@@ -39,8 +37,7 @@ impl Page {
     }
 
     fn take(&mut self, step: usize, inputs: Vec<Input>, state: State) -> Vec<Effect> {
-        self.report(SessionAction::Turn(Some(self.turn(step, inputs, state))));
-        self.render()
+        self.tell(SessionAction::Turn(Some(self.turn(step, inputs, state))))
     }
 
     fn step_at(&self, event: u64) -> Option<usize> {
@@ -54,18 +51,21 @@ fn a_turn_is_taken_once_and_only_while_the_cluster_runs() {
     let crash = Input::Fault(Fault::Crash { process: "m1".into() });
     let turn = page.turn(0, vec![crash.clone()], State::Running);
     page.reach(Cause::Update, 11, 11, Mode::Paused);
-    page.report(SessionAction::Turn(Some(turn.clone())));
-    assert_eq!(page.render(), []);
-    page.report(SessionAction::Turn(None));
+    assert_eq!(page.tell(SessionAction::Turn(Some(turn.clone()))), []);
+    page.tell(SessionAction::Turn(None));
     page.reach(Cause::Update, 11, 11, RUNNING);
-    page.report(SessionAction::Turn(Some(turn.clone())));
-    assert_eq!(page.render(), [Effect::Send(Command::Run(Run::Go { speed: 100 })), Effect::Input(crash)]);
-    page.report(SessionAction::Turn(Some(turn)));
-    assert_eq!(page.render(), []);
+    let slow = || Effect::Send(Command::Run(Run::Go { speed: 100 }));
+    assert_eq!(page.tell(SessionAction::Turn(Some(turn.clone()))), [slow(), input(crash)]);
+    assert_eq!(page.tell(SessionAction::Turn(Some(turn))), []);
     let line = Input::TermLine { term: 1, line: "ls".into() };
+    let Some(Effect::Terminals(TerminalEffect::Prompt(line))) =
+        page.take(0, vec![line], State::Running).pop()
+    else {
+        panic!("the line is not typed")
+    };
     assert_eq!(
-        page.take(0, vec![line], State::Running),
-        [Effect::Type { term: 1, line: "ls".into(), speed: 100 }]
+        page.tell(Reply::Prompt(line)),
+        [Effect::Terminals(TerminalEffect::Type(1, "ls".into())), slow()]
     );
 }
 
@@ -75,8 +75,7 @@ fn a_raft_scenario_pauses_follows_a_rewind_and_ends_with_its_timeline() {
     page.take(0, vec![], State::Running);
     page.reach(Cause::Update, 20, 20, RUNNING);
     assert_eq!(page.take(1, vec![], paused()), [Effect::Send(Command::Run(Run::Pause))]);
-    page.act(ViewAction::Scenario(ScenarioAction::Resume));
-    assert_eq!(page.render(), [GO]);
+    assert_eq!(page.tell(ViewAction::Scenario(ScenarioAction::Resume)), [GO]);
     page.reach(Cause::Update, 30, 30, RUNNING);
     page.take(2, vec![], paused());
     page.reach(Cause::Rewound, 25, 30, Mode::Paused);
@@ -87,8 +86,7 @@ fn a_raft_scenario_pauses_follows_a_rewind_and_ends_with_its_timeline() {
         page.view.raft_scenario().map(|now| (now.position.step, &now.state)),
         Some((1, &State::Running))
     );
-    page.report(SessionAction::Forked(Some(Fork { end: 25, first_line: String::new(), undone: false })));
-    page.render();
+    page.hear(worker::Message::Forked { end: 25, first_line: String::new() });
     assert_eq!(page.view.cluster.scenario, None);
 }
 
@@ -96,10 +94,11 @@ fn a_raft_scenario_pauses_follows_a_rewind_and_ends_with_its_timeline() {
 fn an_example_starts_in_the_present_and_a_rewind_ends_it() {
     let mut page = running(ClusterKind::Own);
     page.reach(Cause::Rewound, 5, 9, Mode::Paused);
-    page.act(ViewAction::Scenario(ScenarioAction::Start(scenario::Position::start(EXAMPLE, 1, ""))));
-    assert_eq!(page.render(), []);
-    page.report(SessionAction::Response(response(Cause::Rewound, 9)));
-    assert!(page.render().contains(&GO));
+    assert_eq!(
+        page.tell(ClusterIntent::StartScenario(EXAMPLE)),
+        [Effect::Post(Request::Rewind { event: 9 })]
+    );
+    assert_eq!(page.respond(response(Cause::Rewound, 9)), [GO]);
     page.reach(Cause::Rewound, 8, 9, Mode::Paused);
     assert_eq!(page.view.cluster.scenario, None);
 }
@@ -118,8 +117,7 @@ fn an_example_ends_with_its_picture_or_a_notice() {
         page.take(1, vec![], state);
         assert_eq!(page.view.cluster.scenario, None);
         assert!(page.session.visible_notices().any(|(topic, _)| *topic == notice));
-        page.act(ViewAction::Scenario(ScenarioAction::Start(scenario::Position::start(id, 1, ""))));
-        page.render();
+        page.tell(ClusterIntent::StartScenario(id));
         assert_eq!(page.session.visible_notices().count(), 0);
     }
 }

@@ -13,7 +13,7 @@ fn observing() -> (Registry, ObserverId) {
     registry.set_context(running());
     let observer = registry.add_observer::<Keys>(|_| {});
     assert_eq!(search(&mut registry, observer, "a"), None);
-    assert_eq!(sent(&mut registry), ["UnsubscribeAll", "subscribe 2"]);
+    assert_eq!(sent(&mut registry), ["subscribe 2"]);
     respond(&mut registry, Origin::Cluster, 2, 7);
     (registry, observer)
 }
@@ -73,17 +73,11 @@ fn a_result_is_never_shown_for_another_value() {
 }
 
 #[test]
-fn after_a_rewind_the_inputs_precede_the_queries_and_the_results_stay() {
+fn after_a_rewind_the_queries_are_sent_again_and_the_results_stay() {
     let (mut registry, observer) = observing();
-    let decoder_input = Rc::new(DecoderInput { number: 1, ..DecoderInput::default() });
-    registry.set_context(QueryContext { decoder_input: decoder_input.clone(), ..running() });
-    assert_eq!(sent(&mut registry), ["SetDecoderInput { data: [] }"]);
-    registry.set_context(QueryContext { epoch: 2, followed: Some(5), decoder_input, ..running() });
+    registry.set_context(QueryContext { epoch: 2, ..running() });
     assert_eq!(search(&mut registry, observer, "a"), Some(7));
-    assert_eq!(
-        sent(&mut registry),
-        ["UnsubscribeAll", "SetDecoderInput { data: [] }", "Follow(Trace(5))", "subscribe 2"]
-    );
+    assert_eq!(sent(&mut registry), ["subscribe 2"]);
 }
 
 #[test]
@@ -92,7 +86,7 @@ fn a_new_cluster_clears_the_results_and_is_queried_once_it_is_reopened() {
     registry.set_context(QueryContext { has_cluster: false, cluster_number: 2, epoch: 2, ..running() });
     assert_eq!((search(&mut registry, observer, "a"), sent(&mut registry)), (None, vec![]));
     registry.set_context(QueryContext { cluster_number: 2, epoch: 3, ..running() });
-    assert_eq!(sent(&mut registry), ["UnsubscribeAll", "subscribe 2"]);
+    assert_eq!(sent(&mut registry), ["subscribe 2"]);
 }
 
 #[test]

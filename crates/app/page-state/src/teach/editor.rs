@@ -1,0 +1,108 @@
+//! The state of the exercise editor, apart from its stored drafts.
+
+use protocol::teach::Block;
+use protocol::worker::ClusterKind;
+
+use super::edits::Part;
+use super::problems::Report;
+use super::recording::Recording;
+use crate::Ptr;
+use crate::session::Session;
+
+/// The open draft.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Draft {
+    /// Identifies it among the stored drafts.
+    pub key: String,
+    /// Its YAML.
+    pub text: String,
+    /// The exercise's ID.
+    pub id: String,
+    /// The index of the step being edited.
+    pub step: usize,
+    /// The fields that determine the cluster before the first step; `None` if the text is no YAML mapping.
+    pub initial: Option<[String; 4]>,
+}
+
+/// Whether the teacher's inputs are recorded.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Recorder {
+    /// They are not.
+    #[default]
+    Idle,
+    /// They are, for this part, once the preview has restarted.
+    Recording(Part, Recording),
+    /// The recording has ended without this many inputs.
+    Incomplete(Part, usize),
+}
+
+/// A worksheet or an answer key that is to be printed.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Sheet {
+    /// It is being laid out.
+    Preparing,
+    /// It could not be, for this reason.
+    Failed(String),
+    /// Its parts, and whether it is the key.
+    Ready(Ptr<Vec<Block>>, bool),
+}
+
+/// What is known of the draft, its preview and its hand-out.
+#[derive(Clone, Debug, Default)]
+pub struct Editor {
+    /// The open draft.
+    pub draft: Draft,
+    /// The errors of the text that was parsed last.
+    pub parsed: Report,
+    /// What Check has found.
+    pub checked: Report,
+    /// The recorder.
+    pub recorder: Recorder,
+    /// The first problem of each draft that is to be handed out, once all have been tried.
+    pub handout_problems: Option<Ptr<Vec<Option<String>>>>,
+    /// What is being printed.
+    pub sheet: Option<Sheet>,
+    /// The draft whose preview was requested last, and the number of the cluster that it replaces.
+    requested: Option<(Draft, u32)>,
+    /// Counts those requests, so that a later one cancels one whose earlier steps are still being solved.
+    pub(crate) preview_number: u32,
+    /// The version that the preview has been sent.
+    pub(crate) sent: Option<Draft>,
+}
+
+impl Editor {
+    /// Returns the draft, if its text is known to be a valid exercise.
+    pub fn valid_draft(&self) -> Option<&Draft> {
+        let is_valid =
+            matches!(&self.parsed, Some((of, Some(errors))) if *of == self.draft.text && errors.is_empty());
+        Some(&self.draft).filter(|draft| is_valid && draft.initial.is_some())
+    }
+
+    /// Returns the part that is being recorded.
+    pub fn recorded_part(&self) -> Option<Part> {
+        if let Recorder::Recording(part, _) = self.recorder { Some(part) } else { None }
+    }
+
+    /// Reports whether the preview that was requested last starts as this draft does.
+    pub(crate) fn is_requested(&self, draft: &Draft) -> bool {
+        self.requested.as_ref().is_some_and(|(of, _)| (&of.key, &of.initial) == (&draft.key, &draft.initial))
+    }
+
+    /// Replaces or cancels the request for a preview, and returns its number.
+    pub(crate) fn request_preview(&mut self, request: Option<(Draft, u32)>) -> u32 {
+        (self.requested, self.sent) = (request, None);
+        self.preview_number += 1;
+        self.preview_number
+    }
+}
+
+impl Session {
+    /// Reports whether the cluster is the preview of the draft's present initial state.
+    pub fn runs_preview(&self) -> bool {
+        let editor = &self.teach.editor;
+        let has_started =
+            editor.requested.as_ref().is_some_and(|(_, replaced)| self.cluster_number > *replaced);
+        let is_current = editor.valid_draft().is_none_or(|draft| editor.is_requested(draft));
+        self.kind == ClusterKind::Preview && has_started && self.lesson.is_some() && is_current
+    }
+}
