@@ -102,7 +102,7 @@ test("a step that fails says so, and the presentation goes on", async ({ open })
   const app = await open({ path: `${pack(`{format: 1, id: a, title: A, steps: ${steps}}`)}&present` });
   await app.press("PageDown");
   await app.expectText('[data-cell="failure"]', "This command failed");
-  await app.expectText(".exhibits", 'pods "gone" not found');
+  await app.expectText(".snippets", 'pods "gone" not found');
   await app.press("PageDown");
   await app.expectText(CAPTION, /^B/);
 });
@@ -144,7 +144,7 @@ test("a demonstration is recorded, presented and embedded", async ({ open }) => 
   );
   await presentTo(app, "Next: kubectl delete secret db");
   await app.do("slide-forward");
-  await app.expectText(".exhibits", 'secret "db" deleted');
+  await app.expectText(".snippets", 'secret "db" deleted');
 });
 
 for (const singleFile of [false, true]) {

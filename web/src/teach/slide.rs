@@ -1,10 +1,10 @@
-//! The slide of a presentation: its exhibits and its caption. The view above them is the page's own.
+//! The slide of a presentation: its snippets and its caption. The view above them is the page's own.
 
 use i18n::lesson::controls;
 use i18n::{T, msg, say};
 use protocol::Input;
 use protocol::lesson::{Line, Mark, Run};
-use protocol::slides::{Caption, Emphasis, Exhibit, Failure, Placement, Slide, Solution, Source};
+use protocol::slides::{Caption, Emphasis, Failure, Placement, Slide, Snippet, Solution, Source};
 use protocol::teach::table::letter;
 use yew::prelude::*;
 
@@ -58,7 +58,7 @@ fn deed(t: T, inputs: &[Input]) -> Html {
     }
 }
 
-fn exhibit(t: T, Exhibit { source, lines }: &Exhibit) -> Html {
+fn snippet(t: T, Snippet { source, lines }: &Snippet) -> Html {
     let row = |(emphasis, text): &(Emphasis, String)| match emphasis {
         Emphasis::None => html! { <div>{ text }</div> },
         Emphasis::Marked => html! { <mark>{ text }</mark> },
@@ -66,7 +66,7 @@ fn exhibit(t: T, Exhibit { source, lines }: &Exhibit) -> Html {
         Emphasis::Removed => html! { <del>{ text }</del> },
     };
     html! {
-        <div class="exhibit">
+        <div class="snippet">
             { match source {
                 Source::File(path) => html! { <p>{ t.s(msg::EDITOR_TITLE) }{ ": " }<b lang="en">{ path }</b></p> },
                 Source::Command(line) => html! { <b lang="en">{ "$ " }{ words(line) }</b> },
@@ -74,7 +74,7 @@ fn exhibit(t: T, Exhibit { source, lines }: &Exhibit) -> Html {
                     <p><b lang="en">{ "$ " }{ words(line) }</b>{ " " }<i>{ t.s(msg::PRESENT_RUNNING) }</i></p>
                 },
             } }
-            <div class="exhibit-lines" lang="en">{ for lines.iter().map(row) }</div>
+            <div class="snippet-lines" lang="en">{ for lines.iter().map(row) }</div>
         </div>
     }
 }
@@ -133,16 +133,16 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     let in_view =
         slide.evidence.clone().filter(|e| has_arrived && !matches!(e.mark, Some(Mark::Output { .. })));
     use_outline(in_view, view, show.index as u32);
-    use_effect_with((show.index, has_arrived), |_| crate::dom::reveal(".exhibits :is(mark, ins)"));
+    use_effect_with((show.index, has_arrived), |_| crate::dom::reveal(".snippets :is(mark, ins)"));
     // While a press is played, the view has the screen, and the result is not given away.
     let is_playing = matches!(show.motion, Motion::Forward(1..));
-    let Slide { inputs, exhibits, .. } = slide;
-    let placement = match Placement::of(exhibits) {
+    let Slide { inputs, snippets, .. } = slide;
+    let placement = match Placement::of(snippets) {
         Placement::Below => "below",
         Placement::Beside => "beside",
         Placement::Instead => "instead",
     };
-    let is_exhibited =
+    let is_snippeted =
         !is_playing && matches!(inputs[..], [Input::TermLine { .. } | Input::WriteFile { .. }, ..]);
     let next = match show.next() {
         _ if is_playing => t.s(msg::PRESENT_PLAYING).into(),
@@ -156,13 +156,13 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     html! {
         <>
             <div
-                class={classes!("exhibits", "tile", "scroll", placement)}
-                hidden={exhibits.is_empty() || is_playing}
+                class={classes!("snippets", "tile", "scroll", placement)}
+                hidden={snippets.is_empty() || is_playing}
                 tabindex="0"
                 role="region"
                 aria-label={t.s(msg::PRESENT_OUTPUT)}
             >
-                { for exhibits.iter().map(|each| exhibit(t, each)) }
+                { for snippets.iter().map(|each| snippet(t, each)) }
             </div>
             <section
                 class="slide-caption scroll"
@@ -176,7 +176,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
                 { caption(t, &slide.caption) }
                 { slide.failure.as_ref().filter(|_| !is_playing).map(|each| failure(t, each)) }
                 <p class="next">
-                    if !inputs.is_empty() && !is_exhibited { <b>{ deed(t, inputs) }</b> }
+                    if !inputs.is_empty() && !is_snippeted { <b>{ deed(t, inputs) }</b> }
                     <span class="cut">{ next }</span>
                 </p>
                 if show.index == 0 { { keys(t, msg::PRESENT_KEY_FORWARD) } }

@@ -45,8 +45,8 @@ struct Phase {
 pub fn lines(world: &World) -> String {
     let t = T(Lang::En);
     explain::settle(world);
-    let (mut out, briefs, mut runs) =
-        (String::new(), explain::command::BriefCache::default(), BTreeMap::new());
+    let (mut out, summaries, mut runs) =
+        (String::new(), explain::command::SummaryCache::default(), BTreeMap::new());
     for trace in explain::user_requests(world) {
         let e = explain::request(world, &trace);
         let phases = e.phases.iter().map(|report| Phase {
@@ -58,7 +58,7 @@ pub fn lines(world: &World) -> String {
         });
         let run = trace.run.as_ref().map(|run| {
             let describe = || {
-                let e = explain::command::explain(world, run, 0, &briefs);
+                let e = explain::command::explain(world, run, 0, &summaries);
                 Run { id: e.run, mark: e.mark.id(), result: i18n::command::headline(t, &e) }
             };
             runs.entry(run.id()).or_insert_with(describe).clone()

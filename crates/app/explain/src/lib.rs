@@ -116,7 +116,7 @@ fn attempt(walk: &Walk, last: Option<&Explanation>) -> Explanation {
 
 /// Explains a request only as far as its outcome needs, which takes a small part of the time. It does not use the
 /// recorder.
-fn brief(walk: &Walk) -> Explanation {
+fn explain_outcome(walk: &Walk) -> Explanation {
     let (t, failing) = (walk.t, walk.failing_phase());
     let report = |phase: &Phase| {
         let is_needed = match phase {

@@ -2,7 +2,7 @@
 
 use protocol::explanation::call::{EtcdCall, Reply};
 use protocol::explanation::command::{
-    Approach, Awaited, CommandExplanation, CommandResult, Mark, ObjectRow, RowKind, RowResult,
+    Awaited, CommandExplanation, CommandResult, Mark, ObjectRow, RequestPattern, RowKind, RowResult,
 };
 use protocol::explanation::{Change, Explanation, Outcome};
 use trace::{DryRun, Finding, Gap, InputFault, Negative, ObjectResult};
@@ -226,7 +226,7 @@ pub fn conclusion(t: T, e: &CommandExplanation) -> Conclusion {
     let sent = || say!(t, msg::CLIENT_SENT, program, n = count(e.requests));
     let both = |lead, rest| Conclusion::new(t.s(lead), t.s(rest));
     let is_health = matches!(e.calls.first(), Some(EtcdCall { reply: Some(Reply::Health(_)), .. }));
-    match &e.approach {
+    match &e.pattern {
         _ if e.gap.is_some() => both(msg::CLIENT_GAP, msg::CLIENT_GAP_REST),
         _ if is_health => both(msg::CLIENT_HEALTH, msg::CLIENT_HEALTH_REST),
         _ if let CommandResult::Finding(Finding::Queued { .. }) = e.result => {
@@ -235,8 +235,8 @@ pub fn conclusion(t: T, e: &CommandExplanation) -> Conclusion {
         _ if let CommandResult::Finding(Finding::Restored { .. }) = e.result => {
             both(msg::CLIENT_RESTORE, msg::CLIENT_RESTORE_REST)
         }
-        Approach::EachEndpoint => both(msg::CLIENT_ENDPOINTS, msg::CLIENT_ENDPOINTS_REST),
-        Approach::Direct if let [call] = &e.calls[..] => {
+        RequestPattern::EachEndpoint => both(msg::CLIENT_ENDPOINTS, msg::CLIENT_ENDPOINTS_REST),
+        RequestPattern::Direct if let [call] = &e.calls[..] => {
             let has_entry = call.members.iter().any(|member| member.entry.is_some());
             let rest = match call.reply {
                 Some(Reply::Members(_)) => t.s(msg::CLIENT_MEMBERS),
@@ -252,34 +252,36 @@ pub fn conclusion(t: T, e: &CommandExplanation) -> Conclusion {
             };
             Conclusion::new(say!(t, msg::CONCLUSION_RPC, method = call.method), rest)
         }
-        Approach::NothingYet => Conclusion::new(t.s(msg::CLIENT_NOTHING_YET), ""),
-        Approach::Nothing => Conclusion::new(t.s(msg::CLIENT_NOTHING), ""),
-        Approach::Discovery => both(msg::CLIENT_DISCOVERY, msg::CLIENT_NO_CHANGE),
-        Approach::Unusable(InputFault::Syntax) => both(msg::CLIENT_SYNTAX, msg::CLIENT_NO_CHANGE),
-        Approach::Unusable(InputFault::Object) => both(msg::CLIENT_UNUSABLE, msg::CLIENT_NO_CHANGE),
-        Approach::Untraced => Conclusion::new(t.s(msg::CLIENT_UNTRACED), ""),
-        Approach::External => Conclusion::new(sent(), t.s(msg::CLIENT_EXTERNAL)),
-        Approach::DryRun(DryRun::Client) => {
+        RequestPattern::NothingYet => Conclusion::new(t.s(msg::CLIENT_NOTHING_YET), ""),
+        RequestPattern::Nothing => Conclusion::new(t.s(msg::CLIENT_NOTHING), ""),
+        RequestPattern::Discovery => both(msg::CLIENT_DISCOVERY, msg::CLIENT_NO_CHANGE),
+        RequestPattern::Unusable(InputFault::Syntax) => both(msg::CLIENT_SYNTAX, msg::CLIENT_NO_CHANGE),
+        RequestPattern::Unusable(InputFault::Object) => both(msg::CLIENT_UNUSABLE, msg::CLIENT_NO_CHANGE),
+        RequestPattern::Untraced => Conclusion::new(t.s(msg::CLIENT_UNTRACED), ""),
+        RequestPattern::External => Conclusion::new(sent(), t.s(msg::CLIENT_EXTERNAL)),
+        RequestPattern::DryRun(DryRun::Client) => {
             Conclusion::new(say!(t, msg::CLIENT_DRY_RUN, program), t.s(msg::CLIENT_DRY_RUN_REST))
         }
-        Approach::DryRun(DryRun::Server) => both(msg::CLIENT_DRY_RUN_SERVER, msg::CLIENT_DRY_RUN_SERVER_REST),
-        Approach::Direct => both(msg::CLIENT_ETCDCTL, msg::CLIENT_ETCDCTL_REST),
-        Approach::Marks { waits: true } => both(msg::CLIENT_MARKED, msg::CLIENT_MARKED_WAITS),
-        Approach::Marks { waits: false } => both(msg::CLIENT_MARKED, msg::CLIENT_MARKED_REST),
-        Approach::Category(word) => {
+        RequestPattern::DryRun(DryRun::Server) => {
+            both(msg::CLIENT_DRY_RUN_SERVER, msg::CLIENT_DRY_RUN_SERVER_REST)
+        }
+        RequestPattern::Direct => both(msg::CLIENT_ETCDCTL, msg::CLIENT_ETCDCTL_REST),
+        RequestPattern::Marks { waits: true } => both(msg::CLIENT_MARKED, msg::CLIENT_MARKED_WAITS),
+        RequestPattern::Marks { waits: false } => both(msg::CLIENT_MARKED, msg::CLIENT_MARKED_REST),
+        RequestPattern::Category(word) => {
             Conclusion::new(say!(t, msg::CLIENT_CATEGORY, word), t.s(msg::CLIENT_CATEGORY_REST))
         }
-        Approach::FindsNoChange => both(msg::CLIENT_SAME, msg::CLIENT_SAME_REST),
-        Approach::StopsAfterReads => both(msg::CLIENT_STOPPED, msg::CLIENT_NO_CHANGE),
-        Approach::Pages(n) => {
+        RequestPattern::FindsNoChange => both(msg::CLIENT_SAME, msg::CLIENT_SAME_REST),
+        RequestPattern::StopsAfterReads => both(msg::CLIENT_STOPPED, msg::CLIENT_NO_CHANGE),
+        RequestPattern::Pages(n) => {
             Conclusion::new(say!(t, msg::CLIENT_PAGES, n = count(*n)), t.s(msg::CLIENT_PAGES_REST))
         }
-        Approach::Retries(n) => {
+        RequestPattern::Retries(n) => {
             Conclusion::new(say!(t, msg::CLIENT_RETRIES, program, n), t.s(msg::CLIENT_RETRIES_REST))
         }
-        Approach::ReadsFirst if several => Conclusion::new(t.s(msg::CLIENT_READS_EACH), independent),
-        Approach::ReadsFirst => Conclusion::new(t.s(msg::CLIENT_READS_FIRST), ""),
-        Approach::WritesEach => Conclusion::new(t.s(msg::CLIENT_EACH), independent),
-        Approach::Plain => Conclusion::new(sent(), ""),
+        RequestPattern::ReadsFirst if several => Conclusion::new(t.s(msg::CLIENT_READS_EACH), independent),
+        RequestPattern::ReadsFirst => Conclusion::new(t.s(msg::CLIENT_READS_FIRST), ""),
+        RequestPattern::WritesEach => Conclusion::new(t.s(msg::CLIENT_EACH), independent),
+        RequestPattern::Plain => Conclusion::new(sent(), ""),
     }
 }

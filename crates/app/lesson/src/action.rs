@@ -76,7 +76,7 @@ pub struct Action {
     /// The likely wrong answers, each with the reason why it is wrong.
     pub mistakes: Vec<(Mistake, Text)>,
     /// For a goal: the label and the moves of each button that stands in for a keyboard.
-    pub taps: Vec<(Text, Vec<Move>)>,
+    pub shortcuts: Vec<(Text, Vec<Move>)>,
     /// For an item of `goals`: what is true now, and the view that shows it.
     pub now: Option<Text>,
     pub show: Option<ViewSelection>,
@@ -181,7 +181,7 @@ impl Action {
                 .filter(|p| !p.is_missing())
                 .and_then(|p| moves::required_duration(&p))
                 .unwrap_or(0),
-            taps: node.get("taps").items().iter().map(tap).collect(),
+            shortcuts: node.get("taps").items().iter().map(shortcut).collect(),
             now: None,
             show: None,
         })
@@ -205,7 +205,7 @@ impl Action {
             hints: Vec::new(),
             view: None,
             pause: 0,
-            taps: Vec::new(),
+            shortcuts: Vec::new(),
             mistakes: mistakes(node, &kind),
             now: now.text(),
             show: view(&node.get("show")),
@@ -239,7 +239,7 @@ impl Action {
     pub fn texts(&self) -> impl Iterator<Item = &Text> {
         (self.text.iter().chain(&self.unmet).chain(&self.hints).chain(&self.now))
             .chain(self.mistakes.iter().map(|(_, why)| why))
-            .chain(self.taps.iter().map(|(label, _)| label))
+            .chain(self.shortcuts.iter().map(|(label, _)| label))
     }
 
     /// Reports whether it is met by a selection, which leaves the cluster as it is.
@@ -295,7 +295,7 @@ fn mistakes(action: &Node, kind: &Kind) -> Vec<(Mistake, Text)> {
     action.get("wrong").items().iter().filter_map(mistake).collect()
 }
 
-fn tap(node: &Node) -> (Text, Vec<Move>) {
+fn shortcut(node: &Node) -> (Text, Vec<Move>) {
     node.allow_fields(&["text", "moves"]);
     let moves: Vec<Move> = node.get("moves").items().iter().filter_map(Move::parse).collect();
     if moves.is_empty() || !moves.iter().all(|m| matches!(m, Move::File { .. } | Move::Line { .. })) {

@@ -299,8 +299,8 @@ impl StepRenderer<'_> {
             },
             status,
             is_typed: matches!(&action.kind, Kind::Run(run) if run.is_typed),
-            taps: action
-                .taps
+            shortcuts: action
+                .shortcuts
                 .iter()
                 .map(|(label, moves)| (self.line(Some(label), None), self.inputs(moves)))
                 .collect(),

@@ -51,7 +51,7 @@ pub fn check(lesson: &Lesson, root: &Node) {
     }
 }
 
-/// Checks that each tap of a step is played, as its goal's solution or in `also`.
+/// Checks that each shortcut of a step is played, as its goal's solution or in `also`.
 fn check_taps(lesson: &Lesson, index: usize, node: &Node) {
     let others = || lesson.alternatives.iter().filter(|branch| branch.step == index);
     for (action, node) in lesson.steps[index].actions.iter().zip(node.get("actions").items()) {
@@ -59,7 +59,7 @@ fn check_taps(lesson: &Lesson, index: usize, node: &Node) {
             matches!(&action.kind, Kind::Goal(solution) if solution == moves)
                 || others().any(|branch| branch.moves == *moves)
         };
-        if !action.taps.iter().all(|(_, moves)| is_played(moves)) {
+        if !action.shortcuts.iter().all(|(_, moves)| is_played(moves)) {
             node.get("taps").report("has moves that are neither the solution nor in `also`");
         }
     }

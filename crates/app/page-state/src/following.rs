@@ -27,7 +27,7 @@ use crate::view::View;
 
 /// Whether a new request may replace the one on screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Attention {
+enum UserActivity {
     /// It may.
     Free,
     /// That depends on where the step in progress ends.
@@ -36,8 +36,8 @@ enum Attention {
     Occupied,
 }
 
-impl Attention {
-    fn of(session: &Session, view: &View) -> Attention {
+impl UserActivity {
+    fn of(session: &Session, view: &View) -> UserActivity {
         let in_progress = session.trace().is_some() && !session.path.steps.finished;
         let is_stopped =
             session.at_breakpoint() || in_progress && (session.paused() || session.held().is_some());
@@ -45,13 +45,13 @@ impl Attention {
         // An example ends as its last command is typed. The earlier ones only prepare that.
         let is_preparing = view.cluster.scenario.as_ref().is_some_and(|playing| playing.example().is_some());
         if session.on_script().is_some() {
-            Attention::Free
+            UserActivity::Free
         } else if session.stepping() {
-            Attention::Stepping
+            UserActivity::Stepping
         } else if is_stopped || is_linked || is_preparing || session.is_rewound() {
-            Attention::Occupied
+            UserActivity::Occupied
         } else {
-            Attention::Free
+            UserActivity::Free
         }
     }
 }
@@ -63,7 +63,7 @@ pub struct Candidate {
     trace: Option<TraceId>,
     /// `None` if a lesson decides the request.
     command: Option<ShownCommand>,
-    attention: Attention,
+    activity: UserActivity,
 }
 
 /// What is on screen.
@@ -98,7 +98,7 @@ impl Candidate {
         } else {
             (session.now.typed, session.now.command)
         };
-        Candidate { trace, command, attention: Attention::of(session, view) }
+        Candidate { trace, command, activity: UserActivity::of(session, view) }
     }
 
     /// Decides whether to replace the request that is `shown`. `handled` is the last candidate that was followed or
@@ -113,12 +113,14 @@ impl Candidate {
                 && (last.trace != shown.trace || !shown.is_untouched)
         });
         let is_shown = self.trace == shown.trace && (self.trace.is_some() || self.command.is_none());
-        match (self.attention, self.command, self.trace) {
+        match (self.activity, self.command, self.trace) {
             _ if is_shown || is_left => Decision::Dismiss,
-            (Attention::Occupied, ..) => Decision::Dismiss,
-            (Attention::Free, Some(command), trace) if is_new => Decision::FollowCommand(command.run, trace),
-            (Attention::Free, None, Some(trace)) if is_new => Decision::Follow(trace),
-            (Attention::Free | Attention::Stepping, ..) => Decision::Wait,
+            (UserActivity::Occupied, ..) => Decision::Dismiss,
+            (UserActivity::Free, Some(command), trace) if is_new => {
+                Decision::FollowCommand(command.run, trace)
+            }
+            (UserActivity::Free, None, Some(trace)) if is_new => Decision::Follow(trace),
+            (UserActivity::Free | UserActivity::Stepping, ..) => Decision::Wait,
         }
     }
 }

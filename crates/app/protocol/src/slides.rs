@@ -13,7 +13,7 @@ use crate::lesson::{Evidence, Line, Position, Selected, ViewSelection};
 use crate::scenario::ScenarioId;
 use serde::{Deserialize, Serialize};
 
-/// The most rows of exhibits that fit below the view, and the widest line that fits beside it, in characters.
+/// The most rows of snippets that fit below the view, and the widest line that fits beside it, in characters.
 const ROWS_BELOW: usize = 4;
 const COLUMNS_BESIDE: usize = 52;
 /// The characters in a row of the full width.
@@ -66,7 +66,7 @@ pub struct Slide {
     pub inputs: Vec<Input>,
     pub caption: Caption,
     /// The output of commands, and files.
-    pub exhibits: Vec<Exhibit>,
+    pub snippets: Vec<Snippet>,
     /// The views that the press opens, in order. What they leave unsaid stays as on the slide before.
     pub views: Vec<ViewSelection>,
     /// What is selected and outlined once the cluster has arrived.
@@ -114,13 +114,13 @@ pub enum Failure {
 
 /// A command with its output, or a part of a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Exhibit {
+pub struct Snippet {
     pub source: Source,
     /// A row of only `…` stands for lines that are left out.
     pub lines: Vec<(Emphasis, String)>,
 }
 
-/// Where the lines of an [`Exhibit`] are from.
+/// Where the lines of a [`Snippet`] are from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Source {
     /// A command that has ended.
@@ -143,7 +143,7 @@ pub enum Emphasis {
     Removed,
 }
 
-/// Where exhibits are shown.
+/// Where snippets are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Placement {
     /// Below the view, because they are short.
@@ -155,12 +155,12 @@ pub enum Placement {
 }
 
 impl Placement {
-    /// Returns the place for the exhibits of a slide.
-    pub fn of(exhibits: &[Exhibit]) -> Placement {
+    /// Returns the place for the snippets of a slide.
+    pub fn of(snippets: &[Snippet]) -> Placement {
         let widths =
-            || exhibits.iter().flat_map(|exhibit| &exhibit.lines).map(|(_, line)| line.chars().count());
-        let headings = exhibits.iter().flat_map(|exhibit| {
-            let (Source::Command(text) | Source::Running(text) | Source::File(text)) = &exhibit.source;
+            || snippets.iter().flat_map(|snippet| &snippet.lines).map(|(_, line)| line.chars().count());
+        let headings = snippets.iter().flat_map(|snippet| {
+            let (Source::Command(text) | Source::Running(text) | Source::File(text)) = &snippet.source;
             text.lines().map(|line| line.chars().count())
         });
         match widths().chain(headings).map(|width| width / COLUMNS + 1).sum() {

@@ -3,7 +3,7 @@
 use crate::Verdict;
 use apimachinery::json::{Json, PathElem, append_path};
 use cluster::World;
-use explain::command::{self, BriefCache};
+use explain::command::{self, SummaryCache};
 use i18n::{Lang, T};
 use protocol::explanation::command::{CommandExplanation, Mark, ObjectRow, RowKind, RowResult};
 use protocol::explanation::merge::{MergeAction, MergeRow};
@@ -42,7 +42,7 @@ pub fn check(world: &World, after: u64, output: &str) -> Vec<String> {
     let commands = world.sim().client_commands();
     let runs: Vec<_> =
         commands.iter().flat_map(|line| line.runs()).filter(|run| run.id() > Some(after)).collect();
-    let cache = BriefCache::default();
+    let cache = SummaryCache::default();
     let explained: Vec<_> = runs.iter().map(|run| command::explain(world, run, usize::MAX, &cache)).collect();
     let describe = |(run, e): (&Rc<ProgramRun>, &CommandExplanation)| {
         let violation = mark(run, e)

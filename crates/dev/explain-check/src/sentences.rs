@@ -1,7 +1,7 @@
 //! Collects the English sentences about commands for a person to read. No invariant notices a misleading one.
 
 use cluster::World;
-use explain::command::{self, BriefCache};
+use explain::command::{self, SummaryCache};
 use explain::views::overview::{RequestCache, RequestQueries};
 use i18n::{T, conclusion};
 use protocol::explanation::Explanation;
@@ -67,13 +67,13 @@ impl Sentences {
 
     /// Adds what Overview says about the runs of clients that are numbered above `after`, and about their requests.
     pub(crate) fn add_commands(&mut self, world: &World, after: u64) {
-        let (t, briefs, cache) = (T::default(), BriefCache::default(), RequestCache::default());
+        let (t, summaries, cache) = (T::default(), SummaryCache::default(), RequestCache::default());
         let mode = protocol::Mode::Paused;
         let queries =
             RequestQueries { world, followed: None, mode, stepped: None, last_command: None, cache: &cache };
         let lines = world.sim().client_commands();
         for run in lines.iter().flat_map(|line| line.runs()).filter(|run| run.id() > Some(after)) {
-            let e = command::explain(world, &run, usize::MAX, &briefs);
+            let e = command::explain(world, &run, usize::MAX, &summaries);
             let requests = e.rows.iter().flat_map(|row| &row.requests).filter(|request| request.has_steps);
             let paths: Vec<_> = requests.filter_map(|request| queries.path(Some(request.trace))).collect();
             let quotes = quotes(&e, paths.iter().map(|path| &path.explanation));

@@ -209,8 +209,8 @@ fn button(props: &Props, render: Render, action: &Action) -> Option<Html> {
             (props.ui.clone(), props.index as u16 + 1, props.session.clone(), props.view.clone());
         return Some(html! { <Confirm {ui} {step} {kind} {session} {view} /> });
     }
-    if !action.taps.is_empty() {
-        return Some(taps(props, render, action));
+    if !action.shortcuts.is_empty() {
+        return Some(shortcuts(props, render, action));
     }
     let (t, offer) = (props.ui.t, Offer::of(action, &props.session)?);
     // The button of a command that the learner should type is for those without a keyboard.
@@ -244,8 +244,8 @@ fn button(props: &Props, render: Render, action: &Action) -> Option<Html> {
 }
 
 /// Renders the buttons that stand in for a keyboard. The style sheet shows them only where there may be none.
-fn taps(props: &Props, render: Render, action: &Action) -> Html {
-    let tap = |(label, inputs): &(Line, Vec<Input>)| {
+fn shortcuts(props: &Props, render: Render, action: &Action) -> Html {
+    let shortcut = |(label, inputs): &(Line, Vec<Input>)| {
         let disabled = props.session.busy(1);
         html! {
             <button
@@ -258,7 +258,7 @@ fn taps(props: &Props, render: Render, action: &Action) -> Html {
             </button>
         }
     };
-    action.taps.iter().map(tap).collect()
+    action.shortcuts.iter().map(shortcut).collect()
 }
 
 /// Renders the action's button, the revealed hints and solution, and the button that reveals more.

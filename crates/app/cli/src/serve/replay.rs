@@ -11,7 +11,7 @@ use std::time::Duration;
 
 /// How long the cluster runs after the last input of a recording without an end. It outlasts a request's timeout, so
 /// that a panic happens again. Nothing else of it is reported, because the recorded cluster may not have run so far.
-const AFTERMATH: Duration = Duration::from_secs(65);
+const EXTRA_RUN_TIME: Duration = Duration::from_secs(65);
 
 #[derive(clap::Args)]
 pub struct Options {
@@ -60,7 +60,7 @@ pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
     reports.write(engine.world())?;
     if !is_complete {
         let sim = engine.world().sim();
-        sim.run_until_time(sim.now() + AFTERMATH);
+        sim.run_until_time(sim.now() + EXTRA_RUN_TIME);
     }
     Ok(0)
 }

@@ -1,6 +1,6 @@
 //! Groups the notes of a run by the object that they are about.
 
-use super::brief::{Brief, BriefCache};
+use super::request_summary::{RequestSummary, SummaryCache};
 use cluster::World;
 use indexmap::IndexMap;
 use protocol::explanation::call::EtcdCall;
@@ -17,7 +17,7 @@ pub(super) struct Sent {
     pub is_auxiliary: bool,
     pub is_write: bool,
     /// `None` if its trace has been evicted.
-    pub brief: Option<Rc<Brief>>,
+    pub summary: Option<Rc<RequestSummary>>,
     /// The object that the client says it is for.
     concerns: Option<ObjectRef>,
     /// The endpoint that etcdctl says it is for.
@@ -40,15 +40,15 @@ pub(super) struct Group {
 
 impl Sent {
     pub fn subject(&self) -> Option<&Subject> {
-        Some(&self.brief.as_ref()?.explanation.subject)
+        Some(&self.summary.as_ref()?.explanation.subject)
     }
 
     pub fn outcome(&self) -> Option<&Outcome> {
-        Some(&self.brief.as_ref().filter(|brief| brief.has_steps)?.explanation.outcome)
+        Some(&self.summary.as_ref().filter(|summary| summary.has_steps)?.explanation.outcome)
     }
 
     pub fn call(&self) -> Option<&EtcdCall> {
-        self.brief.as_ref()?.explanation.call.as_ref()
+        self.summary.as_ref()?.explanation.call.as_ref()
     }
 
     pub fn has_failed(&self) -> bool {
@@ -77,7 +77,7 @@ impl Sent {
             trace: self.trace,
             verb: verb.to_owned(),
             target: crate::diff::shorten(target, 200),
-            status: self.brief.as_ref().map(|brief| brief.status.clone()).unwrap_or_default(),
+            status: self.summary.as_ref().map(|summary| summary.status.clone()).unwrap_or_default(),
             is_auxiliary: self.is_auxiliary,
             is_absent: self.is_absent(),
             is_failure,
@@ -87,7 +87,7 @@ impl Sent {
 
     /// Returns the object in its URL or its body.
     fn named_object(&self) -> Option<ObjectRef> {
-        let (group, resource) = self.brief.as_ref()?.resource.clone()?;
+        let (group, resource) = self.summary.as_ref()?.resource.clone()?;
         let Subject::Object(_, Object { kind, namespace, name, .. }) = self.subject()?.clone() else {
             return None;
         };
@@ -163,19 +163,19 @@ impl Groups {
 }
 
 /// Returns the groups in the order in which the run came to them, and its requests for discovery documents.
-pub(super) fn of(world: &World, run: &ProgramRun, cache: &BriefCache) -> (Vec<Group>, Vec<Sent>) {
+pub(super) fn of(world: &World, run: &ProgramRun, cache: &SummaryCache) -> (Vec<Group>, Vec<Sent>) {
     let (notes, read) = (run.notes(), cache.reader(world));
     let mut requests = IndexMap::new();
     for note in notes.iter() {
         match note {
             Note::Request { trace, request } => {
-                let brief = read(*trace);
+                let summary = read(*trace);
                 // etcdctl begins the trace of its first call before it makes that.
-                if request.is_direct() && brief.as_ref().is_some_and(|brief| !brief.has_steps) {
+                if request.is_direct() && summary.as_ref().is_some_and(|summary| !summary.has_steps) {
                     continue;
                 }
                 let is_write =
-                    brief.as_ref().map_or(Modifies::of_http(request.verb()).is_write(), |b| b.is_write);
+                    summary.as_ref().map_or(Modifies::of_http(request.verb()).is_write(), |b| b.is_write);
                 let (trace, request) = (*trace, request.clone());
                 requests.insert(
                     trace,
@@ -184,7 +184,7 @@ pub(super) fn of(world: &World, run: &ProgramRun, cache: &BriefCache) -> (Vec<Gr
                         request,
                         is_auxiliary: false,
                         is_write,
-                        brief,
+                        summary,
                         concerns: None,
                         endpoint: None,
                     }),

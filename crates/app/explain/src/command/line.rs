@@ -27,7 +27,7 @@ fn in_document(world: &World, failed: &Sent) -> Option<u32> {
     // The text of `kubectl patch -f` is the patch, and not the document.
     let positions =
         yaml::positions(&text).ok().filter(|all| all.iter().any(|position| position.path == "kind"))?;
-    let e = &failed.brief.as_ref()?.explanation;
+    let e = &failed.summary.as_ref()?.explanation;
     let message = e.phases.iter().find_map(|report| report.failure.as_ref()?.message()).unwrap_or_default();
     // Upstream's decoder names a field only in its message, and leaves out the indexes if the type is wrong.
     let is_named = |position: &&Position| {

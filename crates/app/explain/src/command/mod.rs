@@ -6,20 +6,20 @@
 //!
 //! Nothing here reads what the client printed. The replay of the recorded scripts compares the two.
 
-mod approach;
-mod brief;
 mod groups;
 mod line;
+mod request_pattern;
+mod request_summary;
 mod row;
 mod since;
 
-pub use brief::BriefCache;
+pub use request_summary::SummaryCache;
 
 use cluster::World;
 use protocol::explanation::Outcome;
 use protocol::explanation::call::EtcdCall;
 use protocol::explanation::command::{
-    Approach, Awaited, CommandExplanation, CommandLine, CommandResult, Mark, RowKind, RowResult,
+    Awaited, CommandExplanation, CommandLine, CommandResult, Mark, RequestPattern, RowKind, RowResult,
 };
 use protocol::{RunId, TraceId};
 use row::Row;
@@ -57,7 +57,7 @@ pub fn shown_run(command: &Command) -> Option<Rc<ProgramRun>> {
 }
 
 /// Lists the latest lines that have run commands, newest first.
-pub fn lines(world: &World, cache: &BriefCache) -> Vec<CommandLine> {
+pub fn lines(world: &World, cache: &SummaryCache) -> Vec<CommandLine> {
     let mut commands = world.sim().client_commands();
     commands.sort_by_key(|command| command.id);
     let line = |command: &Rc<Command>| {
@@ -79,7 +79,7 @@ pub fn lines(world: &World, cache: &BriefCache) -> Vec<CommandLine> {
 }
 
 /// Explains a run as far as it has got, with at most `limit` of its rows.
-pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache) -> CommandExplanation {
+pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &SummaryCache) -> CommandExplanation {
     let notes = run.notes();
     let mut e = CommandExplanation {
         run: run.id().unwrap_or_default(),
@@ -129,7 +129,7 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
         (e.mark, e.gap, e.error) = (Mark::NotModelled, Some(Gap::clone(gap)), None);
     }
     e.error.take_if(|_| rows.iter().any(|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown)));
-    e.approach = approach::of(&e, &subjects(&rows), category, only_prepares);
+    e.pattern = request_pattern::of(&e, &subjects(&rows), category, only_prepares);
     let awaited = awaited(&rows).filter(|_| e.mark == Mark::Running && answer.is_none());
     e.calls = drawn_calls(&subjects(&rows), e.selection);
 
@@ -139,7 +139,7 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &BriefCache
     e.counts = counts.into_iter().collect();
     let failed = rows.iter().find(|row| row.kind <= RowKind::Unknown);
     e.result = match (&subjects(&rows)[..], awaited.map(CommandResult::Waiting).or(answer), http_status) {
-        _ if e.approach == Approach::EachEndpoint => CommandResult::Endpoints,
+        _ if e.pattern == RequestPattern::EachEndpoint => CommandResult::Endpoints,
         // etcdctl's calls build on each other, so one that fails is the result.
         _ if let Some(row) = failed.filter(|_| e.is_direct()) => {
             CommandResult::One(row.describe(world).into())

@@ -16,13 +16,13 @@ pub(super) struct Row {
     pub kind: RowKind,
     /// An index into the group's requests.
     main: Option<usize>,
-    basis: Basis,
+    result_source: ResultSource,
     pub since: Since,
 }
 
 /// What a row's result is taken from.
 #[derive(Clone, Copy, PartialEq)]
-enum Basis {
+enum ResultSource {
     Request,
     /// The revisions of a deletion, and of the creation after it.
     Replacement(i64, i64),
@@ -57,12 +57,12 @@ impl Row {
                 matches!(status, RunStatus::Exited(_)) && (ends_etcdctl || !all[*last].request.is_direct())
             }),
         };
-        let (main, basis) = match (failure, main_write(all)) {
-            (Some(failure), _) if accepts_absence(&all[failure]) => (Some(failure), Basis::Absence),
-            (Some(failure), _) => (Some(failure), Basis::Request),
+        let (main, result_source) = match (failure, main_write(all)) {
+            (Some(failure), _) if accepts_absence(&all[failure]) => (Some(failure), ResultSource::Absence),
+            (Some(failure), _) => (Some(failure), ResultSource::Request),
             (None, Some(_)) if let Some(replaced) = replacement(all) => replaced,
             (None, Some(write)) if dry_run.is_none() || group.reported.is_none() => {
-                (Some(write), Basis::Request)
+                (Some(write), ResultSource::Request)
             }
             (None, write) => {
                 let read = all.iter().position(|sent| !sent.is_auxiliary);
@@ -70,18 +70,20 @@ impl Row {
                     all.first().filter(|sent| !sent.has_failed() || sent.call().is_some()).map(|_| 0)
                 });
                 match (group.reported, write.or(read)) {
-                    (Some(_), main) => (main, Basis::Report),
-                    (None, main) if last_own.is_some() || group.document.is_none() => (main, Basis::Request),
-                    (None, main) => (main, Basis::Nothing),
+                    (Some(_), main) => (main, ResultSource::Report),
+                    (None, main) if last_own.is_some() || group.document.is_none() => {
+                        (main, ResultSource::Request)
+                    }
+                    (None, main) => (main, ResultSource::Nothing),
                 }
             }
         };
-        let mut row = Row { group, kind: RowKind::Supporting, main, basis, since: Since::default() };
+        let mut row = Row { group, kind: RowKind::Supporting, main, result_source, since: Since::default() };
         // A document that a successful command did nothing with was only its input, as for `kubectl expose`.
-        let is_input = basis == Basis::Nothing && status == RunStatus::Exited(0);
+        let is_input = result_source == ResultSource::Nothing && status == RunStatus::Exited(0);
         if failure.is_some()
             || last_own.is_some()
-            || basis != Basis::Request && !is_input
+            || result_source != ResultSource::Request && !is_input
             || row.group.health.is_some()
         {
             row.promote();
@@ -91,7 +93,7 @@ impl Row {
 
     /// Makes the row count for what came of it.
     pub fn promote(&mut self) {
-        self.kind = match (self.basis, self.group.reported, self.outcome()) {
+        self.kind = match (self.result_source, self.group.reported, self.outcome()) {
             _ if self.group.invalid.is_some() => RowKind::Failed,
             _ if let Some(error) = &self.group.health => {
                 if error.is_some() {
@@ -100,15 +102,15 @@ impl Row {
                     RowKind::Other
                 }
             }
-            (Basis::Absence, ..) => RowKind::Absent,
-            (Basis::Replacement(..), ..) => RowKind::Replaced,
-            (Basis::Request, _, Some(outcome)) => self.kind_of(outcome),
+            (ResultSource::Absence, ..) => RowKind::Absent,
+            (ResultSource::Replacement(..), ..) => RowKind::Replaced,
+            (ResultSource::Request, _, Some(outcome)) => self.kind_of(outcome),
             (_, Some(ObjectResult::Created), _) => RowKind::Created,
             (_, Some(ObjectResult::Updated), _) => RowKind::Updated,
             (_, Some(ObjectResult::Deleted | ObjectResult::Pruned), _) => RowKind::Deleted,
             (_, Some(ObjectResult::Unchanged), _) => RowKind::Unchanged,
             (_, Some(ObjectResult::ConditionMet), _) => RowKind::Read,
-            (Basis::Request, ..) if self.main.is_some() => RowKind::Other,
+            (ResultSource::Request, ..) if self.main.is_some() => RowKind::Other,
             _ => RowKind::Unfinished,
         };
     }
@@ -179,7 +181,7 @@ impl Row {
 
     /// Reports whether its result names a revision.
     pub fn names(&self, revision: i64) -> bool {
-        matches!(self.basis, Basis::Replacement(_, created) if created == revision)
+        matches!(self.result_source, ResultSource::Replacement(_, created) if created == revision)
             || self.main().and_then(Sent::stored_at) == Some(revision)
     }
 
@@ -228,31 +230,31 @@ impl Row {
     }
 
     fn result(&self) -> RowResult {
-        let brief = self.main().map(|main| main.brief.as_ref());
-        match (self.basis, brief, self.group.reported) {
+        let summary = self.main().map(|main| main.summary.as_ref());
+        match (self.result_source, summary, self.group.reported) {
             _ if let Some((fault, message, _)) = &self.group.invalid => {
                 RowResult::Invalid(*fault, message.clone())
             }
-            (Basis::Absence, ..) => RowResult::Absent,
-            (Basis::Replacement(deleted, created), ..) => RowResult::Replaced(deleted, created),
-            (Basis::Report, _, Some(result)) => RowResult::Reported(result),
-            (Basis::Request, Some(None), _) => RowResult::Evicted,
-            (Basis::Request, Some(Some(brief)), _) => match &brief.explanation.outcome {
+            (ResultSource::Absence, ..) => RowResult::Absent,
+            (ResultSource::Replacement(deleted, created), ..) => RowResult::Replaced(deleted, created),
+            (ResultSource::Report, _, Some(result)) => RowResult::Reported(result),
+            (ResultSource::Request, Some(None), _) => RowResult::Evicted,
+            (ResultSource::Request, Some(Some(summary)), _) => match &summary.explanation.outcome {
                 Outcome::Read { source, .. }
-                    if self.pages().count() > 1 && brief.explanation.call.is_none() =>
+                    if self.pages().count() > 1 && summary.explanation.call.is_none() =>
                 {
                     RowResult::Listed(self.objects_read(), source.clone())
                 }
-                _ => {
-                    RowResult::Request(Explanation { call: self.call(), ..brief.explanation.clone() }.into())
-                }
+                _ => RowResult::Request(
+                    Explanation { call: self.call(), ..summary.explanation.clone() }.into(),
+                ),
             },
             _ => RowResult::NotSent,
         }
     }
 
     fn reason(&self) -> Option<Phase> {
-        let e = &self.main()?.brief.as_ref()?.explanation;
+        let e = &self.main()?.summary.as_ref()?.explanation;
         match e.outcome {
             _ if self.kind <= RowKind::Unknown => Some(e.phases.iter().find(|p| p.failure.is_some())?.phase),
             Outcome::Stored { change: Change::Updated(_), conflicts: 1.., .. } => Some(Phase::Store),
@@ -295,7 +297,7 @@ impl Row {
             reason: self.reason(),
             merge: all
                 .iter()
-                .rfind(|sent| sent.brief.as_ref().is_some_and(|b| b.has_merge))
+                .rfind(|sent| sent.summary.as_ref().is_some_and(|b| b.has_merge))
                 .map(|sent| sent.trace),
             since: self.since.clone(),
         }
@@ -303,14 +305,14 @@ impl Row {
 }
 
 /// Finds a deletion that is followed by a creation, as in `kubectl replace --force`.
-fn replacement(all: &[Sent]) -> Option<(Option<usize>, Basis)> {
+fn replacement(all: &[Sent]) -> Option<(Option<usize>, ResultSource)> {
     let stored = |verb: &str| {
         let is_done = |sent: &Sent| matches!(sent.outcome(), Some(Outcome::Stored { .. }));
         let index = all.iter().position(|sent| sent.request.verb() == verb && is_done(sent))?;
         Some((index, all[index].stored_at()?))
     };
     let ((delete, deleted), (create, created)) = (stored("DELETE")?, stored("POST")?);
-    (delete < create).then_some((Some(delete), Basis::Replacement(deleted, created)))
+    (delete < create).then_some((Some(delete), ResultSource::Replacement(deleted, created)))
 }
 
 /// Returns the write that stands for an object: its create, or else the first that was stored.

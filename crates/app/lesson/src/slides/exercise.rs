@@ -1,6 +1,6 @@
 //! The slides of an exercise. Where the learner would act, they play the solution.
 
-use super::exhibit;
+use super::snippet;
 use super::writer::{Writer, presses};
 use crate::action::Kind;
 use crate::attempt::Attempt;
@@ -17,7 +17,7 @@ use protocol::lesson::{self as page, ActionStatus, Evidence, Lang, Line, ViewSel
 use protocol::slides::{Caption, Deck, Failure, Placement, Refusal, Solution, Source};
 
 /// How long the cluster runs on after a command or a control, for its effects, in virtual nanoseconds.
-const AFTERMATH: u64 = 1_000_000_000;
+const EFFECT_TIME: u64 = 1_000_000_000;
 
 pub fn deck(text: &str, lang: Lang) -> Result<Deck, Refusal> {
     let writer = Writer::new(Player::new(text).map_err(Refusal::Invalid)?);
@@ -71,8 +71,8 @@ fn question(predict: &page::Predict, right: Option<u16>) -> Caption {
 }
 
 /// Lets the cluster run on, unless the step keeps it still or has a press for waiting.
-fn linger(player: &mut Player) {
-    player.wait(AFTERMATH, |engine| {
+fn wait_for_effects(player: &mut Player) {
+    player.wait(EFFECT_TIME, |engine| {
         let is_waiting =
             |a: &Attempt| a.current_action().is_some_and(|(action, _)| action.kind == Kind::Wait);
         engine.attempt().is_some_and(|a| is_waiting(a) || a.is_frozen(engine.session()))
@@ -165,7 +165,7 @@ impl Teacher {
         };
         self.writer.play(press, |player| {
             _ = is_last && player.settle(has_settled);
-            linger(player);
+            wait_for_effects(player);
         });
         if let Some(checklist) = Some(self.checklist(step)).filter(|list| !list.goals.is_empty()) {
             self.writer.next.caption = checklist;
@@ -182,7 +182,7 @@ impl Teacher {
         }
         let shown = self.shown().actions.swap_remove(n);
         if action.selects() {
-            self.writer.uncover();
+            self.writer.hide_large_snippets();
         }
         shown.view.iter().for_each(|view| self.writer.open(view));
         if !shown.text.is_empty() {
@@ -201,19 +201,19 @@ impl Teacher {
                 let mut all = presses(moves);
                 let last = all.pop().unwrap_or_default();
                 for press in all {
-                    self.writer.play(&press, linger);
+                    self.writer.play(&press, wait_for_effects);
                     self.writer.push();
                 }
                 self.writer.play(&last, |player| {
                     player.settle(|engine| position(engine) != before);
-                    linger(player);
+                    wait_for_effects(player);
                 });
             }
             Kind::Control(moves) => {
-                self.writer.run(moves, |player| player.do_action().map(|_| linger(player)))
+                self.writer.run(moves, |player| player.do_action().map(|_| wait_for_effects(player)))
             }
             Kind::Run(_) | Kind::Wait => {
-                self.writer.run(&[], |player| player.do_action().map(|_| linger(player)));
+                self.writer.run(&[], |player| player.do_action().map(|_| wait_for_effects(player)));
                 // The class should not wait for the output while the controllers respond to a recorded command.
                 if action.pause > 0 {
                     self.writer.next.duration = 0;
@@ -274,18 +274,18 @@ impl Teacher {
         }
         // The value is read from the output that is on screen, or else from the view.
         let is_on_screen =
-            self.writer.next.exhibits.iter().any(|shown| matches!(shown.source, Source::Command(_)));
+            self.writer.next.snippets.iter().any(|shown| matches!(shown.source, Source::Command(_)));
         let last = self
             .writer
             .commands
             .last()
             .filter(|last| is_on_screen && String::from_utf8_lossy(&last.output).contains(&value));
-        let marked = last.map(|last| exhibit::output(last, Some(&value)));
+        let marked = last.map(|last| snippet::output(last, Some(&value)));
         if marked.is_none() && !step.is_lookup(n.saturating_sub(1)) {
-            self.writer.uncover();
+            self.writer.hide_large_snippets();
         }
         self.writer.say(lead(&text));
-        marked.into_iter().for_each(|marked| self.writer.next.exhibits = vec![marked]);
+        marked.into_iter().for_each(|marked| self.writer.next.snippets = vec![marked]);
         self.writer.say(Caption { solution: Some(Solution::Value(value)), ..lead(&text) });
         true
     }
@@ -313,10 +313,10 @@ impl Teacher {
         let mut captions: Vec<Caption> =
             shown.predict.iter().map(|predict| question(predict, predict.right)).collect();
         captions.extend(Some(paragraphs([why, shown.after])).filter(|takeaway| !takeaway.text.is_empty()));
-        let is_covered = Placement::of(&writer.next.exhibits) == Placement::Instead;
+        let is_covered = Placement::of(&writer.next.snippets) == Placement::Instead;
         if captions.is_empty() && (step.evidence.is_some() || is_covered && step.view.is_some()) {
             captions.push(writer.next.caption.clone());
-            writer.uncover();
+            writer.hide_large_snippets();
         }
         for caption in captions {
             shown.evidence.iter().for_each(|evidence| writer.point_at(evidence));

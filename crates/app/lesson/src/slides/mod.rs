@@ -4,8 +4,8 @@
 //! does not work gets a [`protocol::slides::Failure`], and the rest is played all the same.
 
 mod exercise;
-mod exhibit;
 mod scenarios;
+mod snippet;
 mod writer;
 
 use protocol::lesson::Lang;

@@ -59,7 +59,7 @@ pub fn of_answer(question: &str, summary: &str, scenario: &str) -> Result<Deck, 
 fn follow_request(writer: &mut Writer, example: Example) {
     let probe = writer.player.engine.session().probe();
     let (Some(write), failed) = (probe.last_write(), probe.last_failed_phase()) else { return };
-    writer.next.exhibits.clear();
+    writer.next.snippets.clear();
     for phase in write.phases.iter().map(|report| report.phase).skip_while(|phase| *phase != example.phase())
     {
         let selections = vec![Selection::Phase(phase)];

@@ -1,12 +1,12 @@
 //! Collects slides while a player works through a script.
 
-use super::exhibit;
+use super::snippet;
 use crate::moves::Move;
 use crate::player::Player;
 use protocol::Input;
 use protocol::host::Boot;
 use protocol::lesson::{Evidence, Line, Mark, Position, ViewSelection};
-use protocol::slides::{Caption, Deck, Exhibit, Failure, Placement, Slide};
+use protocol::slides::{Caption, Deck, Failure, Placement, Slide, Snippet};
 use session::CommandRecord;
 use session::share_link::{Run, replay_message};
 
@@ -28,7 +28,7 @@ pub fn presses(moves: &[Move]) -> Vec<Vec<Move>> {
 pub struct Writer {
     pub player: Player,
     pub slides: Vec<Slide>,
-    /// The next slide. Its step, caption and exhibits are those of the last, until they are changed.
+    /// The next slide. Its step, caption and snippets are those of the last, until they are changed.
     pub next: Slide,
     /// The commands that have ended, oldest first.
     pub commands: Vec<CommandRecord>,
@@ -58,8 +58,8 @@ impl Writer {
     pub fn push(&mut self) {
         let progress = self.player.engine.progress();
         let position = Position { event: progress.event, inputs: self.player.log.len() as u32 };
-        let Slide { step, caption, exhibits, .. } = self.next.clone();
-        let slide = std::mem::replace(&mut self.next, Slide { step, caption, exhibits, ..Slide::default() });
+        let Slide { step, caption, snippets, .. } = self.next.clone();
+        let slide = std::mem::replace(&mut self.next, Slide { step, caption, snippets, ..Slide::default() });
         self.slides.push(Slide { position, time: progress.now, ..slide });
     }
 
@@ -69,18 +69,18 @@ impl Writer {
         self.push();
     }
 
-    /// Takes away the exhibits that would leave too little of the view.
-    pub fn uncover(&mut self) {
-        if Placement::of(&self.next.exhibits) != Placement::Below {
-            self.next.exhibits.clear();
+    /// Takes away the snippets that would leave too little of the view.
+    pub fn hide_large_snippets(&mut self) {
+        if Placement::of(&self.next.snippets) != Placement::Below {
+            self.next.snippets.clear();
         }
     }
 
-    /// Makes the next slide open a view. A file for the editor becomes its exhibit.
+    /// Makes the next slide open a view. A file for the editor becomes its snippet.
     pub fn open(&mut self, view: &ViewSelection) {
-        self.uncover();
+        self.hide_large_snippets();
         if let Some(text) = self.file(&view.open) {
-            self.next.exhibits = vec![exhibit::file(&view.open, &text, view.line.map(|line| line as usize))];
+            self.next.snippets = vec![snippet::file(&view.open, &text, view.line.map(|line| line as usize))];
         }
         self.next.views.push(ViewSelection { open: String::new(), line: None, ..view.clone() });
     }
@@ -88,12 +88,12 @@ impl Writer {
     /// Makes the next slide outline something in a view, or a line of output.
     pub fn point_at(&mut self, evidence: &Evidence) {
         self.next.evidence = Some(evidence.clone());
-        let Some(Mark::Output { terminal, text }) = &evidence.mark else { return self.uncover() };
+        let Some(Mark::Output { terminal, text }) = &evidence.mark else { return self.hide_large_snippets() };
         let running = self.player.engine.session().command_log().running();
         let mut all = self.commands.iter().chain(&running).filter(|command| command.terminal == *terminal);
         let printer = all.rfind(|command| String::from_utf8_lossy(&command.output).contains(text));
-        self.next.exhibits =
-            printer.map(|command| exhibit::output(command, Some(text))).into_iter().collect();
+        self.next.snippets =
+            printer.map(|command| snippet::output(command, Some(text))).into_iter().collect();
     }
 
     fn file(&self, path: &str) -> Option<String> {
@@ -106,11 +106,11 @@ impl Writer {
     pub fn run(&mut self, moves: &[Move], work: impl FnOnce(&mut Player) -> Result<(), String>) {
         let edit = |script: &Move| match script {
             Move::File { path, text } => {
-                Some(exhibit::edit(path, &self.file(path).unwrap_or_default(), text))
+                Some(snippet::edit(path, &self.file(path).unwrap_or_default(), text))
             }
             _ => None,
         };
-        let mut exhibits: Vec<Exhibit> = moves.iter().filter_map(edit).collect();
+        let mut snippets: Vec<Snippet> = moves.iter().filter_map(edit).collect();
         let (first, start) = (self.player.log.len(), self.player.engine.progress().now);
         self.next.failure = work(&mut self.player).err().map(Failure::Move);
         let time = self.player.engine.progress().now - start;
@@ -125,9 +125,9 @@ impl Writer {
             }
         }
         // Each API server gets the same configuration.
-        exhibits.extend(self.next.inputs.iter().find_map(|input| match input {
+        snippets.extend(self.next.inputs.iter().find_map(|input| match input {
             Input::Encryption { config: Some(text), .. } => {
-                Some(exhibit::file("EncryptionConfiguration", text, None))
+                Some(snippet::file("EncryptionConfiguration", text, None))
             }
             _ => None,
         }));
@@ -138,8 +138,8 @@ impl Writer {
         let before = std::mem::replace(&mut self.running, log.running());
         let has_news = |command: &&CommandRecord| !before.contains(command);
         let commands = self.commands[known..].iter().chain(self.running.iter().filter(has_news));
-        exhibits.extend(commands.map(|command| exhibit::output(command, None)));
-        self.next.exhibits = exhibits;
+        snippets.extend(commands.map(|command| snippet::output(command, None)));
+        self.next.snippets = snippets;
     }
 
     /// Plays the moves of one of the [`presses`], and then does `rest`.

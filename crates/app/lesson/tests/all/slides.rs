@@ -27,16 +27,16 @@ steps:
 recap: {points: [Done.]}
 "#;
 
-/// Describes each slide in one line: its caption, and after `|` its exhibits, with a sign before each marked line.
+/// Describes each slide in one line: its caption, and after `|` its snippets, with a sign before each marked line.
 pub fn outline(script: &Script) -> Vec<String> {
     let text = |line: &Line| line.iter().map(Run::text).collect::<String>();
-    let slide = |Slide { caption, exhibits, failure, .. }: &Slide| {
+    let slide = |Slide { caption, snippets, failure, .. }: &Slide| {
         let mut parts: Vec<String> = [&caption.lead].into_iter().chain(&caption.text).map(text).collect();
         parts.extend(caption.goals.iter().map(|(goal, met)| format!("{}: {met}", text(goal))));
         parts.extend(caption.solution.iter().map(|solution| format!("{solution:?}")));
-        for exhibit in exhibits {
-            let (Source::Command(name) | Source::Running(name) | Source::File(name)) = &exhibit.source;
-            let marked = exhibit.lines.iter().filter(|(emphasis, _)| *emphasis != Emphasis::None);
+        for snippet in snippets {
+            let (Source::Command(name) | Source::Running(name) | Source::File(name)) = &snippet.source;
+            let marked = snippet.lines.iter().filter(|(emphasis, _)| *emphasis != Emphasis::None);
             parts.push(format!("| {}", name.split(" -w").next().unwrap()));
             parts.extend(marked.map(|(emphasis, line)| format!("{emphasis:?} {line}")));
         }

@@ -18,8 +18,8 @@ use crate::session::Session;
 use crate::teach::editor::{Draft, Editor, Recorder, Sheet};
 use crate::teach::edits::Part;
 use crate::teach::library::LibraryChange;
+use crate::teach::open_view::OpenView;
 use crate::teach::recording::Recording;
-use crate::teach::stage::Stage;
 use crate::teach::{JobError, Replaying, TeachTab, problems};
 use crate::view::{View, ViewAction};
 
@@ -250,7 +250,7 @@ impl Page {
         }
         if let Recorder::Recording(_, recording) = &self.session.teach.editor.recorder
             && self.view.cluster.records_steps
-            && let stage = Stage::of(&self.view, &self.session.path)
+            && let stage = OpenView::of(&self.view, &self.session.path)
             && stage != recording.stage
         {
             self.record(|recording| recording.stage = stage);

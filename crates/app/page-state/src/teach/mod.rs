@@ -8,12 +8,12 @@ pub mod goal_presets;
 pub mod library;
 pub mod links;
 pub mod names;
+pub mod open_view;
 pub mod problems;
 pub mod recorded;
 pub mod recording;
 pub mod results;
 pub mod slides;
-pub mod stage;
 
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use protocol::lesson::{Selected, Selection, SentRequest};
 use protocol::query::storage::PageRef;
 use serde::Serialize;
 
-use super::stage::Stage;
+use super::open_view::OpenView;
 
 /// A move, in the shape that it has in an exercise file.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -105,7 +105,7 @@ pub enum Action {
 pub struct Step {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) text: Option<String>,
-    pub(super) stage: Stage,
+    pub(super) stage: OpenView,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) actions: Vec<Action>,
 }

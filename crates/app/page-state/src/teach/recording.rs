@@ -5,8 +5,8 @@ use i18n::{Msg, T, msg, say, terms};
 use protocol::lesson::{Selected, Selection, SelectionKind, SentRequest};
 use protocol::{Event, Fault, Input, RunProgress, TermId};
 
+use super::open_view::OpenView;
 use super::recorded::{Action, Move, Step, Target, escape};
-use super::stage::Stage;
 
 /// The seconds that pass after a fault, for an election or a restart.
 const FAULT_PAUSE: u64 = 5;
@@ -21,7 +21,7 @@ fn is_same_link_fault(a: &Move, b: &Move) -> bool {
 
 /// How far a recorded command has got.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Run {
+enum CommandState {
     /// The shell waits for more of it, as for the end of a here-document.
     Entered,
     Running,
@@ -34,7 +34,7 @@ struct Command {
     term: TermId,
     /// Its text, followed by the lines of its input.
     line: String,
-    run: Run,
+    state: CommandState,
     /// Whether it ended before anything else was done.
     is_waited: bool,
     /// Its exit status and its requests, once the engine has reported them.
@@ -42,7 +42,7 @@ struct Command {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-enum Deed {
+enum ItemKind {
     Command(Command),
     /// The moves of one control. Isolating a member cuts several links.
     Control(Vec<Move>),
@@ -51,18 +51,18 @@ enum Deed {
     Look,
 }
 
-impl Deed {
+impl ItemKind {
     fn is_input(&self) -> bool {
-        matches!(self, Deed::Command(_) | Deed::Control(_))
+        matches!(self, ItemKind::Command(_) | ItemKind::Control(_))
     }
 }
 
 /// One thing that the teacher has done.
 #[derive(Clone, Debug, PartialEq)]
 struct Item {
-    deed: Deed,
+    kind: ItemKind,
     /// The view that was open, and the number of the cluster's event, when it began.
-    stage: Stage,
+    stage: OpenView,
     event: u64,
     /// The cluster's virtual time when it ended, in nanoseconds, and the revision before it began.
     ended: u64,
@@ -74,15 +74,15 @@ struct Item {
 impl Item {
     /// Returns the time to let pass after it, as a duration.
     fn pause(&self) -> Option<String> {
-        let is_left_running = matches!(&self.deed, Deed::Command(command) if !command.is_waited);
+        let is_left_running = matches!(&self.kind, ItemKind::Command(command) if !command.is_waited);
         let seconds = if is_left_running { START_PAUSE } else { self.pause };
         (seconds > 0).then(|| format!("{seconds}s"))
     }
 
     /// Returns it as an action. A find action gets a text that its author should replace.
     fn action(&self, t: T) -> Option<Action> {
-        Some(match &self.deed {
-            Deed::Command(Command { term, line, is_waited, outcome, .. }) => {
+        Some(match &self.kind {
+            ItemKind::Command(Command { term, line, is_waited, outcome, .. }) => {
                 let (status, mut requests) = outcome.clone().unwrap_or_default();
                 // Another command with the same requests would not fill the file or the variable.
                 if line.contains('>') || line.contains("=$(") {
@@ -101,9 +101,9 @@ impl Item {
                     pause: self.pause(),
                 }
             }
-            Deed::Control(moves) => Action::Control { control: moves.clone(), pause: self.pause() },
-            Deed::Look => return None,
-            Deed::Selection(selected) => {
+            ItemKind::Control(moves) => Action::Control { control: moves.clone(), pause: self.pause() },
+            ItemKind::Look => return None,
+            ItemKind::Selection(selected) => {
                 let text = t.s(task(selected.selection.kind())).into();
                 Action::Find { find: Box::new(Target::of(selected.clone())?), text }
             }
@@ -117,43 +117,43 @@ pub struct Recording {
     items: Vec<Item>,
     now: RunProgress,
     /// The view that is open.
-    pub stage: Stage,
+    pub stage: OpenView,
     /// The number of inputs that no move can express, such as the result of `kubectl edit`.
     pub skipped: usize,
 }
 
 impl Recording {
-    fn push(&mut self, deed: Deed, pause: u64) {
+    fn push(&mut self, kind: ItemKind, pause: u64) {
         let RunProgress { event, now: ended, revision, .. } = self.now;
-        self.items.push(Item { deed, stage: self.stage.clone(), event, ended, revision, pause });
+        self.items.push(Item { kind, stage: self.stage.clone(), event, ended, revision, pause });
     }
 
     /// Makes the open view a step, in which nothing is run.
     pub fn look(&mut self) {
         if !self.has_look() {
-            self.push(Deed::Look, 0);
+            self.push(ItemKind::Look, 0);
         }
     }
 
     /// Reports whether the open view has just been made one.
     pub fn has_look(&self) -> bool {
-        self.items.last().is_some_and(|last| last.deed == Deed::Look && last.stage == self.stage)
+        self.items.last().is_some_and(|last| last.kind == ItemKind::Look && last.stage == self.stage)
     }
 
     /// Forgets the last command or control, and what followed it.
     pub fn undo_action(&mut self) {
-        let last = self.items.iter().rposition(|item| item.deed.is_input());
+        let last = self.items.iter().rposition(|item| item.kind.is_input());
         self.items.truncate(last.unwrap_or(0));
     }
 
-    fn push_command(&mut self, term: TermId, line: String, run: Run) {
-        self.push(Deed::Command(Command { term, line, run, is_waited: false, outcome: None }), 0);
+    fn push_command(&mut self, term: TermId, line: String, state: CommandState) {
+        self.push(ItemKind::Command(Command { term, line, state, is_waited: false, outcome: None }), 0);
     }
 
     /// Returns the commands of a terminal, oldest first.
     fn commands(&mut self, term: TermId) -> impl DoubleEndedIterator<Item = &mut Command> {
-        self.items.iter_mut().filter_map(move |item| match &mut item.deed {
-            Deed::Command(command) if command.term == term => Some(command),
+        self.items.iter_mut().filter_map(move |item| match &mut item.kind {
+            ItemKind::Command(command) if command.term == term => Some(command),
             _ => None,
         })
     }
@@ -169,13 +169,17 @@ impl Recording {
         let next = match input.clone() {
             Input::TermLine { term, line } => {
                 let last = self.commands(term).next_back();
-                return match last.filter(|command| command.run != Run::Ended) {
+                return match last.filter(|command| command.state != CommandState::Ended) {
                     Some(command) => command.line += &format!("\n{line}"),
-                    None => self.push_command(term, line, Run::Entered),
+                    None => self.push_command(term, line, CommandState::Entered),
                 };
             }
             Input::TermInterrupt { term } | Input::TermClose { term } => {
-                if self.commands(term).next_back().is_some_and(|command| command.run != Run::Running) {
+                if self
+                    .commands(term)
+                    .next_back()
+                    .is_some_and(|command| command.state != CommandState::Running)
+                {
                     return;
                 }
                 Move::Interrupt { interrupt: term }
@@ -207,7 +211,8 @@ impl Recording {
         // A member is also selected just to reach its buttons.
         if let Move::Process { member, .. } | Move::Link { from: member, .. } = &next {
             let member = Selection::Member(member.clone());
-            self.items.pop_if(|last| matches!(&last.deed, Deed::Selection(last) if last.selection == member));
+            self.items
+                .pop_if(|last| matches!(&last.kind, ItemKind::Selection(last) if last.selection == member));
         }
         let disrupts = matches!(
             next,
@@ -217,9 +222,9 @@ impl Recording {
                 | Move::Encryption { .. }
                 | Move::Workload { .. }
         );
-        match self.items.last_mut().map(|last| &mut last.deed) {
-            Some(Deed::Control(moves)) if is_same_link_fault(&moves[0], &next) => moves.push(next),
-            _ => self.push(Deed::Control(vec![next]), if disrupts { FAULT_PAUSE } else { 0 }),
+        match self.items.last_mut().map(|last| &mut last.kind) {
+            Some(ItemKind::Control(moves)) if is_same_link_fault(&moves[0], &next) => moves.push(next),
+            _ => self.push(ItemKind::Control(vec![next]), if disrupts { FAULT_PAUSE } else { 0 }),
         }
     }
 
@@ -228,9 +233,9 @@ impl Recording {
         (self.now.event, self.now.now) = (progress.event, progress.now);
         events.iter().for_each(|event| self.handle(event));
         let is_new = std::mem::replace(&mut self.now.revision, progress.revision) != progress.revision;
-        let last = self.items.iter_mut().rfind(|item| item.deed.is_input());
+        let last = self.items.iter_mut().rfind(|item| item.kind.is_input());
         if let Some(Item {
-            deed: Deed::Command(Command { outcome: Some((_, own)), .. }),
+            kind: ItemKind::Command(Command { outcome: Some((_, own)), .. }),
             ended,
             revision,
             pause,
@@ -247,18 +252,18 @@ impl Recording {
     fn handle(&mut self, event: &Event) {
         match event {
             Event::Selected(selected) => {
-                self.items.pop_if(|last| matches!(last.deed, Deed::Selection(_)));
-                self.push(Deed::Selection(selected.clone()), 0);
+                self.items.pop_if(|last| matches!(last.kind, ItemKind::Selection(_)));
+                self.push(ItemKind::Selection(selected.clone()), 0);
             }
             Event::Busy { term, command: text } => {
                 let Some(command) = self.commands(*term).next_back() else { return };
-                if command.run == Run::Entered {
-                    command.run = Run::Running;
+                if command.state == CommandState::Entered {
+                    command.state = CommandState::Running;
                 } else if let Some(at) = command.line.find(&format!("\n{text}")) {
                     // It was typed ahead, and was not the input of the command before it.
                     let rest = command.line.split_off(at)[1..].to_owned();
                     self.end_command(*term);
-                    self.push_command(*term, rest, Run::Running);
+                    self.push_command(*term, rest, CommandState::Running);
                 }
             }
             Event::Prompt { term, more: false, .. } => self.end_command(*term),
@@ -273,13 +278,17 @@ impl Recording {
 
     /// Notes that a terminal's last command has ended. One that never began, such as an empty line, is dropped.
     fn end_command(&mut self, term: TermId) {
-        let is_open =
-            |item: &Item| matches!(&item.deed, Deed::Command(c) if c.term == term && c.run != Run::Ended);
+        let is_open = |item: &Item| match &item.kind {
+            ItemKind::Command(command) => command.term == term && command.state != CommandState::Ended,
+            _ => false,
+        };
         let Some(index) = self.items.iter().rposition(is_open) else { return };
-        let is_last = self.items[index + 1..].iter().all(|item| !item.deed.is_input());
+        let is_last = self.items[index + 1..].iter().all(|item| !item.kind.is_input());
         match &mut self.items[index] {
-            Item { deed: Deed::Command(command), ended, .. } if command.run == Run::Running => {
-                (command.run, command.is_waited, *ended) = (Run::Ended, is_last, self.now.now);
+            Item { kind: ItemKind::Command(command), ended, .. }
+                if command.state == CommandState::Running =>
+            {
+                (command.state, command.is_waited, *ended) = (CommandState::Ended, is_last, self.now.now);
             }
             _ => drop(self.items.remove(index)),
         }
@@ -289,15 +298,15 @@ impl Recording {
     pub fn moves(&self) -> Vec<Move> {
         let mut moves = Vec::new();
         for item in &self.items {
-            match &item.deed {
-                Deed::Command(Command { term: 1, line, is_waited: true, .. }) => {
+            match &item.kind {
+                ItemKind::Command(Command { term: 1, line, is_waited: true, .. }) => {
                     moves.push(Move::Command(line.clone()))
                 }
-                Deed::Command(Command { term, line, is_waited, .. }) => {
+                ItemKind::Command(Command { term, line, is_waited, .. }) => {
                     moves.push(Move::Line { terminal: *term, line: line.clone(), wait: *is_waited })
                 }
-                Deed::Control(own) => moves.extend_from_slice(own),
-                Deed::Selection(_) | Deed::Look => {}
+                ItemKind::Control(own) => moves.extend_from_slice(own),
+                ItemKind::Selection(_) | ItemKind::Look => {}
             }
             moves.extend(item.pause().map(|sleep| Move::Sleep { sleep }));
         }
@@ -312,25 +321,27 @@ impl Recording {
     /// Returns the recording as a demonstration: a step for each command, control and look, and one for the view that
     /// is open at the end, if that is new. A command shares its step with an edit before it, and a Ctrl-C after it.
     pub fn steps(&self, t: T) -> Vec<Step> {
-        let look = |stage: &Stage| {
+        let look = |stage: &OpenView| {
             let text = Some(say!(t, msg::EXERCISE_LOOK, view = t.s(terms::view(stage.view))));
             Step { text, stage: stage.clone(), actions: Vec::new() }
         };
-        let is_edit =
-            |item: &Item| matches!(&item.deed, Deed::Control(moves) if matches!(moves[0], Move::File { .. }));
+        let is_edit = |item: &Item| match &item.kind {
+            ItemKind::Control(moves) => matches!(moves[0], Move::File { .. }),
+            _ => false,
+        };
         let items: Vec<&Item> =
-            self.items.iter().filter(|item| !matches!(item.deed, Deed::Selection(_))).collect();
+            self.items.iter().filter(|item| !matches!(item.kind, ItemKind::Selection(_))).collect();
         let step = |items: &[&Item]| match items.iter().find(|item| !is_edit(item)).unwrap_or(&items[0]) {
-            Item { deed: Deed::Look, stage, .. } => look(stage),
+            Item { kind: ItemKind::Look, stage, .. } => look(stage),
             Item { stage, .. } => Step {
                 text: None,
                 stage: stage.before_action(),
                 actions: items.iter().filter_map(|item| item.action(t)).collect(),
             },
         };
-        let joins = |item: &&Item, next: &&Item| match (&item.deed, &next.deed) {
-            (_, Deed::Command(_)) => is_edit(item),
-            (Deed::Command(command), Deed::Control(moves)) => {
+        let joins = |item: &&Item, next: &&Item| match (&item.kind, &next.kind) {
+            (_, ItemKind::Command(_)) => is_edit(item),
+            (ItemKind::Command(command), ItemKind::Control(moves)) => {
                 moves[..] == [Move::Interrupt { interrupt: command.term }]
             }
             _ => false,

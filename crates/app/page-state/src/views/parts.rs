@@ -208,7 +208,7 @@ mod tests {
             kind,
             status: ActionStatus::Current,
             is_typed: false,
-            taps: Vec::new(),
+            shortcuts: Vec::new(),
             view: None,
             miss: None,
             unmet: Default::default(),

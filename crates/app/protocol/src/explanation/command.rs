@@ -37,7 +37,7 @@ pub struct CommandExplanation {
     /// about keys.
     pub calls: Vec<EtcdCall>,
     /// How it went about its work.
-    pub approach: Approach,
+    pub pattern: RequestPattern,
     /// The first warnings of the server.
     pub warnings: Vec<String>,
     /// The error that it reported, unless a row has the failure.
@@ -90,7 +90,7 @@ impl CommandExplanation {
 
     /// Reports whether its requests are known. etcdutl has none, and curl's are only if they go to an API server.
     pub fn is_traced(&self) -> bool {
-        self.program != "etcdutl" && self.approach != Approach::Untraced
+        self.program != "etcdutl" && self.pattern != RequestPattern::Untraced
     }
 
     /// Reports whether it has failed for a reason of its own, which no request shows.
@@ -168,7 +168,7 @@ pub enum CommandResult {
 
 /// How a command went about its work, which is the conclusion of the client's phase.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Approach {
+pub enum RequestPattern {
     /// It is running, and has sent nothing.
     #[default]
     NothingYet,

@@ -15,7 +15,7 @@ pub struct Action {
     /// Whether the learner is asked to type the command, and not to press a button.
     pub is_typed: bool,
     /// Buttons that meet a goal where there is no keyboard, each with its label and its inputs.
-    pub taps: Vec<(Line, Vec<Input>)>,
+    pub shortcuts: Vec<(Line, Vec<Input>)>,
     /// The view to open when the action becomes current.
     pub view: Option<ViewSelection>,
     /// Why the learner's last try did not meet it.

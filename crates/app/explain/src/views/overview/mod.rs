@@ -37,7 +37,7 @@ pub struct RequestCache {
     /// The number of fields that each finished span changed.
     changed_fields: RefCell<IndexMap<SpanId, u32>>,
     explanations: RefCell<IndexMap<TraceId, (crate::Progress, Explanation)>>,
-    briefs: command::BriefCache,
+    summaries: command::SummaryCache,
     headlines: RefCell<Vec<(CommandVersion, Rc<CommandExplanation>)>>,
 }
 
@@ -52,7 +52,7 @@ impl RequestCache {
         if let Some((_, e)) = cached.iter().find(|(at, e)| *at == version && e.mark != Mark::Running) {
             return e.clone();
         }
-        let e = Rc::new(command::explain(world, run, 0, &self.briefs));
+        let e = Rc::new(command::explain(world, run, 0, &self.summaries));
         cached.retain(|((id, ..), _)| *id != run.id());
         cached.insert(0, (version, e.clone()));
         cached.truncate(MAX_CACHED_EXPLANATIONS);
@@ -106,7 +106,7 @@ impl RequestQueries<'_> {
 
     /// Explains a command, with at most `rows` of its rows.
     pub fn command(&self, run: protocol::RunId, rows: u32) -> Option<CommandExplanation> {
-        Some(command::explain(self.world, &*self.find_run(run)?, rows as usize, &self.cache.briefs))
+        Some(command::explain(self.world, &*self.find_run(run)?, rows as usize, &self.cache.summaries))
     }
 
     /// Returns a run that is listed, or that the followed request has outlasted.
@@ -117,7 +117,7 @@ impl RequestQueries<'_> {
 
     /// Lists the latest lines that have run commands, newest first.
     pub fn commands(&self) -> Vec<CommandLine> {
-        command::lines(self.world, &self.cache.briefs)
+        command::lines(self.world, &self.cache.summaries)
     }
 
     /// Returns the stages of a request, by default the followed one, or `None` if its trace is gone.

@@ -288,7 +288,7 @@ mod tests {
                     kind,
                     status,
                     is_typed: false,
-                    taps: Vec::new(),
+                    shortcuts: Vec::new(),
                     view: None,
                     miss: None,
                     unmet,

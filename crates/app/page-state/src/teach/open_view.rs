@@ -13,7 +13,7 @@ use crate::views::watch_cache::CachePanel;
 ///
 /// It has no revision, because the same commands get other revisions at another pace.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Stage {
+pub struct OpenView {
     /// The view.
     #[serde(serialize_with = "id")]
     pub view: ViewKind,
@@ -31,9 +31,9 @@ fn id<S: serde::Serializer>(view: &ViewKind, serializer: S) -> Result<S::Ok, S::
     serializer.serialize_str(view.id())
 }
 
-impl Stage {
+impl OpenView {
     /// Describes the open view. `path` is that of the followed request.
-    pub fn of(view: &View, path: &Path) -> Stage {
+    pub fn of(view: &View, path: &Path) -> OpenView {
         let (kind, cluster) = (view.view_kind, &view.cluster);
         let tab = match (kind, cluster.cache.panel) {
             (ViewKind::Keys, _) if view.presentation().table => Some(ViewTab::Keys(KeysTab::Table)),
@@ -58,7 +58,7 @@ impl Stage {
             }
             _ => None,
         };
-        Stage {
+        OpenView {
             view: kind,
             tab: tabs(kind).iter().find(|(_, each)| Some(*each) == tab).map(|(name, _)| *name),
             key: key.map(|key| String::from_utf8_lossy(key).into_owned()),
@@ -68,7 +68,7 @@ impl Stage {
     }
 
     /// Returns it for a step that runs something. The selected phase was that of the request before.
-    pub(super) fn before_action(&self) -> Stage {
-        Stage { phase: None, ..self.clone() }
+    pub(super) fn before_action(&self) -> OpenView {
+        OpenView { phase: None, ..self.clone() }
     }
 }

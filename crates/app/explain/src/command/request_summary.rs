@@ -13,7 +13,7 @@ use trace::{Attribute, find};
 /// Beyond this many requests, the cache starts again.
 const MAX_CACHED: usize = 30_000;
 
-pub(super) struct Brief {
+pub(super) struct RequestSummary {
     /// Has only the summaries that the outcome depends on.
     pub explanation: Explanation,
     /// See [`protocol::explanation::command::SentRequest::status`].
@@ -25,20 +25,20 @@ pub(super) struct Brief {
     pub resource: Option<(String, String)>,
 }
 
-/// What a [`Brief`] depends on: the spans of its trace, and the starts and stops of members, which can undo a write.
+/// What a summary depends on: the spans of its trace, and the starts and stops of members, which can undo a write.
 #[derive(Clone, Copy, PartialEq)]
 struct Version {
     spans: usize,
     members: (u32, usize),
 }
 
-/// The briefs of requests that have ended.
+/// The summaries of requests that have ended.
 #[derive(Default)]
-pub struct BriefCache(RefCell<IndexMap<TraceId, (Version, Rc<Brief>)>>);
+pub struct SummaryCache(RefCell<IndexMap<TraceId, (Version, Rc<RequestSummary>)>>);
 
-impl BriefCache {
+impl SummaryCache {
     /// Returns a function that describes a request, or returns `None` if its trace has been evicted.
-    pub(super) fn reader<'a>(&'a self, world: &'a World) -> impl Fn(u64) -> Option<Rc<Brief>> + 'a {
+    pub(super) fn reader<'a>(&'a self, world: &'a World) -> impl Fn(u64) -> Option<Rc<RequestSummary>> + 'a {
         let slots = world.slots();
         let starts = slots.iter().map(|slot| slot.etcd.process(slot.index).starts()).sum();
         let members = (starts, slots.iter().filter(|slot| slot.is_running()).count());
@@ -46,28 +46,29 @@ impl BriefCache {
             let (id, recorder) = (TraceId(trace), world.sim().trace());
             let (spans, is_open) = recorder.inspect(id, |t| (t.spans.len(), t.is_open()))?;
             let (version, mut cached) = (Version { spans, members }, self.0.borrow_mut());
-            if let Some((_, brief)) = cached.get(&id).filter(|(at, _)| *at == version) {
-                return Some(brief.clone());
+            if let Some((_, summary)) = cached.get(&id).filter(|(at, _)| *at == version) {
+                return Some(summary.clone());
             }
-            let brief = Rc::new(recorder.inspect(id, |t| of(world, t))?);
+            let summary = Rc::new(recorder.inspect(id, |t| of(world, t))?);
             if cached.len() >= MAX_CACHED {
                 cached.clear();
             }
-            if !is_open && !matches!(brief.explanation.outcome, Outcome::InProgress | Outcome::Unknown { .. })
+            if !is_open
+                && !matches!(summary.explanation.outcome, Outcome::InProgress | Outcome::Unknown { .. })
             {
-                cached.insert(id, (version, brief.clone()));
+                cached.insert(id, (version, summary.clone()));
             }
-            Some(brief)
+            Some(summary)
         }
     }
 }
 
-fn of(world: &World, t: &TraceRecord) -> Brief {
+fn of(world: &World, t: &TraceRecord) -> RequestSummary {
     let walk = Walk::new(world.into(), t);
     let status = request_trace::outcome(t).map(|s| if s.code == 0 { s.reason } else { s.code.to_string() });
     let merges = |span: &sim::SpanRecord| find!(span.attributes, Attribute::ThreeWayMerge(_) => ()).is_some();
-    Brief {
-        explanation: crate::brief(&walk),
+    RequestSummary {
+        explanation: crate::explain_outcome(&walk),
         status: status.or_else(|| crate::ending::handled(t).map(|code| code.to_string())).unwrap_or_default(),
         has_steps: !walk.steps.passed.is_empty(),
         is_write: t.modifies.is_write(),

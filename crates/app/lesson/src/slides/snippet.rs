@@ -1,9 +1,9 @@
-//! Turns output, files and edits into exhibits that fit on a slide.
+//! Turns output, files and edits into snippets that fit on a slide.
 
-use protocol::slides::{Emphasis, Exhibit, Source};
+use protocol::slides::{Emphasis, Snippet, Source};
 use session::CommandRecord;
 
-/// The most lines of an exhibit, and the most characters of a line.
+/// The most lines of a snippet, and the most characters of a line.
 const MAX_LINES: usize = 200;
 const MAX_WIDTH: usize = 1200;
 /// The number of lines that are shown around an edit, or around the line that a step points at.
@@ -25,7 +25,7 @@ fn excerpt(lines: Vec<(Emphasis, String)>, from: usize, to: usize) -> Vec<(Empha
 }
 
 /// Returns a command with its output. The last line that contains `mark` is marked.
-pub fn output(command: &CommandRecord, mark: Option<&str>) -> Exhibit {
+pub fn output(command: &CommandRecord, mark: Option<&str>) -> Snippet {
     let text = String::from_utf8_lossy(&command.output);
     let mut lines: Vec<_> = text.trim_end().lines().map(|text| line(Emphasis::None, text)).collect();
     let marked = mark
@@ -35,19 +35,19 @@ pub fn output(command: &CommandRecord, mark: Option<&str>) -> Exhibit {
         index.saturating_sub(MAX_LINES - CONTEXT)
     });
     let source = if command.status.is_some() { Source::Command } else { Source::Running };
-    Exhibit { source: source(command.line.clone()), lines: excerpt(lines, from, usize::MAX) }
+    Snippet { source: source(command.line.clone()), lines: excerpt(lines, from, usize::MAX) }
 }
 
 /// Returns a file, or the part of it around the line with this number, counted from 1.
-pub fn file(path: &str, text: &str, number: Option<usize>) -> Exhibit {
+pub fn file(path: &str, text: &str, number: Option<usize>) -> Snippet {
     let emphasis = |index: usize| if Some(index + 1) == number { Emphasis::Marked } else { Emphasis::None };
     let lines = text.lines().enumerate().map(|(index, text)| line(emphasis(index), text)).collect();
     let (from, to) = number.map_or((0, usize::MAX), |n| (n.saturating_sub(CONTEXT + 1), n + CONTEXT));
-    Exhibit { source: Source::File(path.to_owned()), lines: excerpt(lines, from, to) }
+    Snippet { source: Source::File(path.to_owned()), lines: excerpt(lines, from, to) }
 }
 
 /// Returns the edit of a file: the lines from its first change to its last, and a few around them.
-pub fn edit(path: &str, old: &str, new: &str) -> Exhibit {
+pub fn edit(path: &str, old: &str, new: &str) -> Snippet {
     let (old, new): (Vec<&str>, Vec<&str>) = (old.lines().collect(), new.lines().collect());
     let start = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
     let end = old[start..].iter().rev().zip(new[start..].iter().rev()).take_while(|(a, b)| a == b).count();
@@ -61,7 +61,7 @@ pub fn edit(path: &str, old: &str, new: &str) -> Exhibit {
     let lines =
         parts.iter().flat_map(|(emphasis, part)| part.iter().map(|text| line(*emphasis, text))).collect();
     let to = start + removed.len() + added.len() + CONTEXT;
-    Exhibit {
+    Snippet {
         source: Source::File(path.to_owned()),
         lines: excerpt(lines, start.saturating_sub(CONTEXT), to),
     }
