@@ -5,7 +5,7 @@ import { isMetadata } from "./os-metadata";
 import { track } from "./pending";
 import { ignore, update } from "./worker/storage";
 
-// Declared in Rust in crates/app/page-state/src/teach/results.rs.
+// Declared in Rust in crates/page/state/src/teach/results.rs.
 export type ClassFile = { name: string } & ({ bytes: Uint8Array } | { error: "too-large" | "unreadable" });
 type Batch = { files: ClassFile[]; stored: boolean };
 

@@ -1,4 +1,4 @@
-// Runs the engine's jobs (crates/app/protocol/src/teach/mod.rs) in a pool of workers.
+// Runs the engine's jobs (crates/model/protocol/src/teach/mod.rs) in a pool of workers.
 //
 // A job gets a new engine instance, so it cannot disturb the running cluster or another job. One that takes too long is
 // stopped by terminating its worker.

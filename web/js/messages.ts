@@ -1,5 +1,5 @@
 // The transport between the page's JavaScript and its workers. What the page's Rust code sends and receives is
-// defined in crates/app/protocol/src/worker, and generated from there.
+// defined in crates/model/protocol/src/worker, and generated from there.
 
 import type { Bytes, ClusterKind, Message, Request } from "./generated/protocol";
 import type { GuestInputs } from "./worker/storage";

@@ -1,4 +1,4 @@
-// The page's end of a run of the sizing lab (crates/app/protocol/src/sizing/mod.rs).
+// The page's end of a run of the sizing lab (crates/model/protocol/src/sizing/mod.rs).
 //
 // A run gets a worker and an engine instance of its own. The worker is terminated when the run ends, which frees its
 // memory.

@@ -1,4 +1,4 @@
-// The page's end of a database file that the user opened (crates/app/protocol/src/snapshot.rs).
+// The page's end of a database file that the user opened (crates/model/protocol/src/snapshot.rs).
 //
 // The file gets a worker and an engine instance of its own. Closing the file, or cancelling, terminates the worker.
 

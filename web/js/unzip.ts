@@ -1,4 +1,4 @@
-// Reads zip archives in slices, as crates/app/cli/src/zip.rs does for the command line.
+// Reads zip archives in slices, as crates/bin/cli/src/zip.rs does for the command line.
 
 import { type FileEntry, Reader, ZipReader } from "@zip.js/zip.js/lib/zip-core-custom.js";
 import { isMetadata } from "./os-metadata";

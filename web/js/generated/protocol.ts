@@ -1,4 +1,4 @@
-// Generated from crates/app/protocol by `cargo xtask generate types`.
+// Generated from crates/model/protocol by `cargo xtask generate types`.
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 export type Request = { "type": "command", bytes: Bytes, }

@@ -1,5 +1,5 @@
 // The catalog: the answers, lessons and glossary terms of one language. web/site/catalog.ts builds it, and
-// crates/app/page-state/src/learn/catalog.rs reads it too.
+// crates/page/state/src/learn/catalog.rs reads it too.
 
 export const LANGUAGES = ["en", "ko", "ja"] as const;
 export type Lang = (typeof LANGUAGES)[number];

@@ -1,4 +1,4 @@
-// Decompresses a snapshot that is in gzip or zip, as crates/app/cli/src/source.rs does for the command line.
+// Decompresses a snapshot that is in gzip or zip, as crates/bin/cli/src/source.rs does for the command line.
 //
 // The result is an array, not a Blob: a browser may move a large Blob to disk, and with it the cluster's Secrets.
 

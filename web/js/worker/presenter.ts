@@ -1,4 +1,4 @@
-// Moves the cluster of a presentation from slide to slide (crates/app/protocol/src/slides.rs).
+// Moves the cluster of a presentation from slide to slide (crates/model/protocol/src/slides.rs).
 //
 // The script is not the timeline's future. Its inputs are executed as each slide comes, so the page always shows the
 // present, and whatever the teacher does besides is an ordinary input that the next move undoes.

@@ -1,4 +1,4 @@
-// Performs a run of the sizing lab. `Update` in crates/app/protocol/src/sizing/mod.rs defines the responses.
+// Performs a run of the sizing lab. `Update` in crates/model/protocol/src/sizing/mod.rs defines the responses.
 
 import { type Bytes, Op, type SizingMessage, type SizingRequest, errorMessage } from "../messages";
 import { Engine, EnginePanic } from "./engine";

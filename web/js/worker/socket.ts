@@ -1,4 +1,4 @@
-// Opens the socket of `etcdscope serve --page`. crates/app/protocol/src/socket.rs describes its messages.
+// Opens the socket of `etcdscope serve --page`. crates/model/protocol/src/socket.rs describes its messages.
 
 import { type Bytes, SOCKET_PATH } from "../messages";
 

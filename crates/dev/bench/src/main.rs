@@ -3,9 +3,9 @@
 #![no_main]
 
 // The engine is not a Rust library, so it cannot be a dependency.
-#[path = "../../../app/engine/src/allocator.rs"]
+#[path = "../../../bin/engine/src/allocator.rs"]
 mod allocator;
-#[path = "../../../app/engine/src/memcmp.rs"]
+#[path = "../../../bin/engine/src/memcmp.rs"]
 mod memcmp;
 
 use cluster::World;

@@ -7,9 +7,9 @@ use super::Report;
 use crate::sh::Result;
 
 /// A crate may depend on its own group and on the groups before it.
-const GROUPS: [&str; 6] = ["base", "etcd", "kubernetes", "terminal", "app", "dev"];
+const GROUPS: [&str; 9] = ["base", "etcd", "kubernetes", "terminal", "model", "page", "app", "bin", "dev"];
 
-/// Crates that only the listed crates and the `app` and `dev` groups may use. Clients reach a server over
+/// Crates that only the listed crates and the groups from `app` on may use. Clients reach a server over
 /// the simulated network.
 const RESTRICTED: [(&str, &[&str]); 6] = [
     ("etcd/raft", &["etcd/server", "etcd/checker"]),
@@ -22,7 +22,7 @@ const RESTRICTED: [(&str, &[&str]); 6] = [
 
 /// The page, its state, its text, and the crates of plain types that it shares with the engine. They depend only on
 /// each other.
-const PAGE: [&str; 6] = ["web", "app/page-state", "app/i18n", "app/protocol", "base/trace", "base/upstream"];
+const PAGE: [&str; 6] = ["web", "page/state", "model/i18n", "model/protocol", "base/trace", "base/upstream"];
 
 /// Third-party crates that need a browser. Only `web` may use them.
 const BROWSER: [&str; 7] =
@@ -88,11 +88,13 @@ fn dependencies_point_down_and_clients_do_not_link_servers() {
         ("terminal/kubectl", "kubernetes/apiserver", false),
         ("kubernetes/storage", "etcd/server", false),
         ("app/cluster", "etcd/server", true),
-        ("app/protocol", "base/sim", false),
-        ("app/engine", "js-sys", false),
-        ("app/page-state", "web-sys", false),
-        ("app/page-state", "yew", false),
-        ("web", "app/protocol", true),
+        ("app/session", "bin/relay", false),
+        ("model/i18n", "page/state", false),
+        ("model/protocol", "base/sim", false),
+        ("bin/engine", "js-sys", false),
+        ("page/state", "web-sys", false),
+        ("page/state", "yew", false),
+        ("web", "model/protocol", true),
         ("web", "app/session", false),
     ] {
         assert_eq!(is_allowed(name, dependency), allowed, "{name} -> {dependency}");

@@ -4,7 +4,7 @@
 
 use super::{File, Report};
 
-const SOURCES: [&str; 2] = ["crates/app/cli/src/", "crates/app/relay/src/"];
+const SOURCES: [&str; 2] = ["crates/bin/cli/src/", "crates/bin/relay/src/"];
 
 /// Calls, the ends of the paths that may have them, and what to use elsewhere.
 const RULES: [(&[&str], &[&str], &str); 2] = [
@@ -40,9 +40,9 @@ fn only_the_safe_functions_print_and_create_files() {
     let text =
         "eprintln!(\"a\");\nif stdout().is_terminal() {}\nstd::fs::write(a, b);\nmod tests {\ndbg!(a);";
     let files = ["cli/src/a.rs", "cli/src/output.rs", "cli/tests/a.rs"]
-        .map(|name| File { name: format!("crates/app/{name}"), text: text.into() });
+        .map(|name| File { name: format!("crates/bin/{name}"), text: text.into() });
     let mut report = Report::default();
     check(&files, &mut report);
     let places: Vec<_> = report.errors.iter().filter_map(|error| error.split(": ").next()).collect();
-    assert_eq!(places, ["a.rs:1", "a.rs:3", "output.rs:3"].map(|at| format!("crates/app/cli/src/{at}")));
+    assert_eq!(places, ["a.rs:1", "a.rs:3", "output.rs:3"].map(|at| format!("crates/bin/cli/src/{at}")));
 }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 fn lesson() -> String {
-    include_str!("../../../lesson/new.yaml").replace("id: NAME", "id: new")
+    include_str!("../../../../app/lesson/new.yaml").replace("id: NAME", "id: new")
 }
 
 /// The working directory of a test.

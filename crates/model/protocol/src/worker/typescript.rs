@@ -61,7 +61,7 @@ fn generate() -> String {
     ]
     .map(|(name, value)| format!("export const {name} = {value};\n"))
     .concat();
-    let header = format!("// Generated from crates/app/protocol by `{REGENERATE}`.\n");
+    let header = format!("// Generated from crates/model/protocol by `{REGENERATE}`.\n");
     let text =
         format!("{header}\n{cluster}{kinds}{table}{progress}{others}export enum Op {{\n{ops}}}\n{constants}");
     // Put each variant on a line of its own.

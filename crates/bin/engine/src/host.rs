@@ -170,7 +170,7 @@ mod tests {
     }
 
     fn boot_lesson() -> Vec<u8> {
-        let lesson = include_str!("../../lesson/new.yaml").replace("id: NAME", "id: new");
+        let lesson = include_str!("../../../app/lesson/new.yaml").replace("id: NAME", "id: new");
         protocol::encode(&Boot { lesson: Some(lesson), ..Boot::default() })
     }
 

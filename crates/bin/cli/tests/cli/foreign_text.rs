@@ -40,7 +40,7 @@ fn assert_escaped(dir: &Path, args: &[&str]) -> String {
 #[test]
 fn grades_and_lessons_escape_names() {
     let dir = empty_dir("foreign-results");
-    let lesson = include_str!("../../../lesson/new.yaml").replace("id: NAME", "id: new");
+    let lesson = include_str!("../../../../app/lesson/new.yaml").replace("id: NAME", "id: new");
     fs::write(dir.join("new.yaml"), &lesson).unwrap();
     fs::create_dir(dir.join("results")).unwrap();
     let result = piped(&dir, &["lesson", "solve", "new.yaml", "--learner", HOSTILE]);

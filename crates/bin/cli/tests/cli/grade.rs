@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const LESSON: &str = include_str!("../../../lesson/new.yaml");
+const LESSON: &str = include_str!("../../../../app/lesson/new.yaml");
 
 fn etcdscope(args: &[&str]) -> String {
     let out = Command::new(env!("CARGO_BIN_EXE_etcdscope")).args(args).output().unwrap();
