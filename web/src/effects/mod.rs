@@ -1,6 +1,6 @@
 //! Everything that reaches the engine, the workers or the browser's storage.
 //!
-//! [`perform`] does what the page's [`update`](crate::state::page::update) has decided, and passes the results back as
+//! [`perform()`] does what the page's [`update`](crate::state::page::update) has decided, and returns the results as
 //! messages. The functions that it uses are private, so a component can only send a message. The exceptions are a
 //! [subscription](query), the keys and output of the [`terminals`], and the editor's [`suggestions`].
 //!

@@ -8,7 +8,7 @@
 //! ```
 //!
 //! A message is one whole thing that has happened: a click, or all that the worker has sent at once. It is handled in
-//! two parts. First the module for its concern does what it says. Then each of the [`RULES`] compares the state with
+//! two parts. First the module for its concern does what it says. Then each of the `RULES` compares the state with
 //! the one before, and does what follows from the difference. For example, a response of the engine only replaces
 //! [`Session::lesson`]. A rule sees that this has completed a step, and opens the step's evidence.
 
