@@ -1,7 +1,7 @@
 //! A member of etcd, which is the same row in every picture. Selecting it offers its faults.
 
 use i18n::msg;
-use protocol::query::network::Network;
+use predict::network::Network;
 use protocol::query::raft::HoldRule;
 use protocol::query::{Cluster, Member};
 use yew::prelude::*;

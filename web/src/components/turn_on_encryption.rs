@@ -10,7 +10,7 @@ use crate::effects::query::use_query;
 use crate::state::page::ClusterIntent;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
-use protocol::query::turn_on::TurnOn;
+use predict::turn_on::TurnOn;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

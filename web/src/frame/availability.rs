@@ -1,8 +1,8 @@
 //! "What works now": a section of the panel that the status opens.
 
 use i18n::{T, availability, msg, say};
+use predict::network::Network;
 use protocol::query::availability::{Availability, Capability, NodeState, Verdict, Works};
-use protocol::query::network::Network;
 use yew::prelude::*;
 
 use crate::state::page::ClusterIntent;

@@ -1,7 +1,7 @@
 //! The hosts of the cluster, with the processes that fail together and the effect of stopping each host.
 
+use predict::network::Network;
 use protocol::Fault;
-use protocol::query::network::Network;
 use protocol::query::raft::Messages;
 use protocol::query::{Cluster, Host};
 use yew::prelude::*;

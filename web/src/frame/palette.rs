@@ -1,8 +1,8 @@
 //! The command palette (Ctrl K): a searchable list of all actions and their shortcuts, followed by what Learn's
 //! search finds.
 
+use predict::turn_on::EXAMPLE;
 use protocol::query::RaftRole;
-use protocol::query::turn_on::EXAMPLE;
 use protocol::worker::ClusterKind;
 use protocol::worker::Request;
 use protocol::{Fault, ViewKind};

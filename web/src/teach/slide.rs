@@ -1,11 +1,11 @@
 //! The slide of a presentation: its snippets and its caption. The view above them is the page's own.
 
+use gradebook::table::letter;
 use i18n::lesson::controls;
 use i18n::{T, msg, say};
 use protocol::Input;
 use protocol::lesson::{Line, Mark, Run};
 use protocol::slides::{Caption, Emphasis, Failure, Placement, Slide, Snippet, Solution, Source};
-use protocol::teach::table::letter;
 use yew::prelude::*;
 
 use crate::components::lesson::text::{plain, words};

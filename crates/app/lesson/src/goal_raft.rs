@@ -2,8 +2,8 @@
 
 use cel::Value;
 use explain::views::raft::hold_rules;
+use predict::network::Network;
 use protocol::query::Member;
-use protocol::query::network::Network;
 use session::Session;
 
 fn names<'a>(members: impl Iterator<Item = &'a Member>) -> Value {

@@ -3,9 +3,9 @@
 use crate::moves::{Move, Recovery};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use explain::views::raft::hold_rules;
+use predict::network::Network;
+use predict::turn_on::TurnOn;
 use protocol::query::encryption::SECRET;
-use protocol::query::network::Network;
-use protocol::query::turn_on::TurnOn;
 use protocol::{Fault, Input};
 use session::Session;
 use sha2::{Digest, Sha256};

@@ -8,10 +8,10 @@ mod table;
 
 use crate::output::{print, report, write_file};
 use crate::progress;
+use gradebook::table::{Row, csv, mark_duplicates};
+use gradebook::{Gradebook, Graded};
 use protocol::lesson::Lang;
-use protocol::teach::gradebook::{Gradebook, Graded, Marks};
-use protocol::teach::table::{Row, csv, mark_duplicates};
-use protocol::teach::{FileError, Grade, MarkingSchemes};
+use protocol::teach::{FileError, Grade, MarkingSchemes, Marks};
 use std::io::{self, Read, Write};
 use std::path::PathBuf;
 use std::process::{Command, Stdio};

@@ -6,8 +6,8 @@ use explain_check::Screens;
 use page_state::components::api_server::SelectedServer;
 use page_state::views::encryption::rewrite_command;
 use page_state::views::raft::faults::{Action, host_crashes, restart_members};
+use predict::network::{Outlook, Transfer};
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
-use protocol::query::network::{Outlook, Transfer};
 use protocol::query::{
     CacheQuery, Cluster, ClusterQuery, DatabaseQuery, EncryptionQuery, OutageCause, ProcessState, RaftRole,
     Startup,

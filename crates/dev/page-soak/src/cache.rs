@@ -3,8 +3,8 @@
 use crate::advice::{Verdict, expect, is_healthy};
 use crate::page::Page;
 use explain_check::Screens;
+use predict::cache_request::{CacheRequest, Prediction};
 use protocol::query::CacheQuery;
-use protocol::query::cache_request::{CacheRequest, Prediction};
 use protocol::query::watch_cache::{Cache, Closed, Delivery, Refusal, Window};
 use trace::ReadSource;
 

@@ -1,10 +1,10 @@
 //! The kinds of state that a walk has reached. Each is counted by what the views show, not by what was attempted.
 
 use explain_check::Screens;
+use predict::network::Outlook;
 use protocol::explanation::Outcome;
 use protocol::query::availability::Reason;
 use protocol::query::encryption::StoredState;
-use protocol::query::network::Outlook;
 use protocol::query::{DataSource, Standing, StoredRow};
 
 /// A kind of state.

@@ -5,7 +5,7 @@ use crate::page::Page;
 use crate::{Advice, Plan, Reached, Step};
 use explain_check::Screens;
 use i18n::{T, terms};
-use protocol::query::turn_on::TurnOn;
+use predict::turn_on::TurnOn;
 use protocol::{Fault, Input, Tamper, ViewKind};
 use sim::TraceId;
 

@@ -1,6 +1,6 @@
 //! Words the state of a watch cache, its watchers, and what a request would return.
 
-use protocol::query::cache_request::{CacheRequest, Prediction, Version};
+use predict::cache_request::{CacheRequest, Prediction, Version};
 use protocol::query::watch_cache::{
     Cache, CacheWatcher, Change, Closed, Delivery, Difference, Reflector, object_name,
 };

@@ -4,10 +4,11 @@
 
 use std::ops::Range;
 
+use predict::network::{Network, Outlook};
+use predict::situation::{Ahead, Situation};
 use protocol::explanation::{Explanation, Outcome};
 use protocol::query::encryption::{Encryption, StoredState, count};
-use protocol::query::network::{Network, Outlook};
-use protocol::query::raft::{Ahead, Refusal, Replication, Situation, UserWrite};
+use protocol::query::raft::{Refusal, Replication, UserWrite};
 use protocol::query::storage::{AlarmKind, Database};
 use protocol::query::versions::Versions;
 use protocol::query::watch_cache::{Cache, CachedWrite};

@@ -1,10 +1,11 @@
 //! Words the membership and the leadership of the cluster.
 
+use predict::entry_state::EntryState;
+use predict::network::Network;
 use protocol::Fault;
 use protocol::explanation::Condition;
-use protocol::query::network::Network;
 use protocol::query::raft::Replica;
-use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing, Startup};
+use protocol::query::{Cluster, Member, RaftRole, Standing, Startup};
 use trace::Shutdown;
 
 use crate::{Msg, T, msg, say};

@@ -1,7 +1,7 @@
 //! Words what has become of the user's write in Raft.
 
+use predict::network::{Network, Outlook};
 use protocol::query::Cluster;
-use protocol::query::network::{Network, Outlook};
 use protocol::query::raft::{UserWrite, WriteState};
 
 use crate::headline::Tone;

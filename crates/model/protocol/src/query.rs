@@ -3,15 +3,12 @@
 
 pub mod availability;
 mod bytes;
-pub mod cache_request;
 mod cluster;
 mod data_source;
 pub mod encryption;
-mod entry_state;
 pub mod guarantees;
 mod keys;
 pub mod metrics;
-pub mod network;
 pub mod outline;
 mod overview;
 pub mod picture;
@@ -19,7 +16,6 @@ pub mod raft;
 mod result;
 mod steps;
 pub mod storage;
-pub mod turn_on;
 pub mod versions;
 pub mod watch_cache;
 
@@ -32,7 +28,6 @@ pub use cluster::{
     RaftRole, Setting, Standing, Startup, quorum,
 };
 pub use data_source::{DataSource, Staleness, StoreCopy};
-pub use entry_state::EntryState;
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use overview::{
     Held, Now, Path, Request, ResponseStatus, ShownCommand, StageDetail, StageSpan, WatchEvent, Writer,

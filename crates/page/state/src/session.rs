@@ -7,10 +7,10 @@ use std::mem;
 use std::rc::Rc;
 
 use i18n::{Msg, msg};
+use predict::network::Network;
 use protocol::Replacement;
 use protocol::explanation::command::CommandExplanation;
 use protocol::lesson::{Evidence, Lesson};
-use protocol::query::network::Network;
 use protocol::query::raft::{Messages, Replication};
 use protocol::query::{Cluster, Held, Now, Path, ShownCommand};
 use protocol::scenario::Turn;

@@ -1,7 +1,8 @@
 //! Prints the worksheet or the answer key of an assignment.
 
+use gradebook::table::letter;
 use i18n::{msg, say};
-use protocol::teach::{Block, table::letter};
+use protocol::teach::Block;
 use yew::prelude::*;
 
 use crate::components::lesson::text;

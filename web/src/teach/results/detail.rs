@@ -1,8 +1,8 @@
 //! The most-missed question, and the work of one learner.
 
+use gradebook::table::letter;
 use i18n::{Msg, msg, say, vars};
 use protocol::lesson::Line;
-use protocol::teach::table::letter;
 use yew::prelude::*;
 
 use super::{Props, table};

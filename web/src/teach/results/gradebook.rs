@@ -1,7 +1,7 @@
 //! The gradebook: a row for each learner, and a column for each exercise.
 
+use gradebook::{Cell, Gradebook, Learner, Note};
 use i18n::{T, msg, say};
-use protocol::teach::gradebook::{Cell, Gradebook, Learner, Note};
 use yew::prelude::*;
 
 use super::Props;

@@ -6,8 +6,8 @@ mod table;
 
 use std::rc::Rc;
 
+use ::gradebook::table::csv;
 use i18n::{Msg, msg, say};
-use protocol::teach::table::csv;
 use yew::prelude::*;
 
 use super::library;

@@ -1,6 +1,6 @@
 //! The table of learners by goals and questions, and the list of files that were not graded.
 
-use protocol::teach::table::letter;
+use gradebook::table::letter;
 use yew::prelude::*;
 
 use super::{Props, detail, plain};

@@ -61,7 +61,7 @@ pub fn encryption_view(props: &Props) -> Html {
     use_effect_with(encryption.as_ref().map(|e| e.text.clone()), move |text| {
         if let Some(text) = text {
             view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(
-                text.is_empty().then(|| protocol::query::turn_on::EXAMPLE.into()),
+                text.is_empty().then(|| predict::turn_on::EXAMPLE.into()),
             )));
         }
     });

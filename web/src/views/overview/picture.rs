@@ -3,8 +3,8 @@
 //! `web/site/templates/first-screen.eta` shows the same boxes while the page is downloaded.
 
 use i18n::{T, msg, say, terms};
+use predict::network::Network;
 use protocol::lesson::{OverviewTab, Part};
-use protocol::query::network::Network;
 use protocol::query::picture::{FieldValue, ListedKey, Listing, Picture};
 use protocol::query::{ListingQuery, Member, PictureQuery, ProcessState, RaftRole, Startup};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! A member's links. Each direction can be delayed, made lossy or cut, or hold messages of one type.
 
+use predict::network::Network;
 use protocol::Fault;
-use protocol::query::network::Network;
 use protocol::query::raft::{HoldRule, Messages};
 use protocol::query::{Cluster, Link};
 use yew::prelude::*;

@@ -1,8 +1,9 @@
 //! The members' logs, aligned by index. The user's write has a column of its own.
 
 use i18n::{T, msg, num, say};
+use predict::entry_state::EntryState;
 use protocol::lesson::Part;
-use protocol::query::{EntryState, Member};
+use protocol::query::Member;
 use yew::prelude::*;
 
 use super::Props;

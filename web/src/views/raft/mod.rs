@@ -14,10 +14,10 @@ mod tables;
 mod write_outcome;
 
 use i18n::{Msg, headline, msg, say};
+use predict::network::Network;
 use protocol::TermId;
 use protocol::lesson::RaftTab;
 use protocol::query::guarantees::WorkloadRun;
-use protocol::query::network::Network;
 use protocol::query::raft::{Exchange, Message, Messages, Replication};
 use protocol::query::{Cluster, GuaranteesQuery, Path, PathQuery};
 use protocol::scenario::State;
@@ -94,7 +94,7 @@ impl Props {
         if self.is_stepping {
             Some(&self.replication.newest)
         } else {
-            self.replication.exchange(self.network())
+            predict::situation::current_exchange(self.network(), &self.replication)
         }
     }
 

@@ -1,6 +1,6 @@
 //! The Scenarios menu, and the bar that describes the current step. The transport's primary button takes the steps.
 
-use protocol::query::network::Outlook;
+use predict::network::Outlook;
 use protocol::scenario::{RaftScenario, ScenarioId};
 use yew::prelude::*;
 

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use predict::entry_state::EntryState;
 use protocol::Fault;
-use protocol::query::{Entry, EntryState, Member, RaftRole};
+use protocol::query::{Entry, Member, RaftRole};
 use yew::prelude::*;
 
 use super::Props;

@@ -73,9 +73,11 @@ pub fn storage_view(props: &Props) -> Html {
     });
     let member = cluster.members.get(selection.member).filter(|_| !props.read_only);
     let mut headline = match &result {
-        QueryState::Found(database) => {
-            Some(headline::storage(ui.t, member.map(|m| cluster.source_of(m)).as_ref(), database))
-        }
+        QueryState::Found(database) => Some(headline::storage(
+            ui.t,
+            member.map(|m| predict::network::source_of(cluster, m)).as_ref(),
+            database,
+        )),
         QueryState::Unavailable => {
             cluster.members.first().map(|_| headline::storage_unavailable(ui.t, &cluster.source))
         }

@@ -1,8 +1,8 @@
 //! *Try a request*: a list or a watch, what it would return, and the command that sends it.
 
 use i18n::{cache as words, duration, msg, say};
-use protocol::query::cache_request::{CacheRequest, Version};
-use protocol::query::network::Network;
+use predict::cache_request::{CacheRequest, Version};
+use predict::network::Network;
 use protocol::query::watch_cache::Cache;
 use yew::prelude::*;
 

@@ -19,8 +19,8 @@
 //! | What has become of a write | `fate.rs` | The outcome, `WriteState` and `Value::row` |
 //! | What each byte of a value is | `inspect/src/outline` | A tree of `Node`s |
 //! | What a revision reads, and what a compaction removes | `views/keys/versions.rs` | `Versions` |
-//! | What the watch cache would do with a request | `protocol/src/query/cache_request.rs` | `Prediction` |
-//! | Whether the cluster can commit, now or after a fault | `protocol/src/query/network.rs` | `Outlook` |
+//! | What the watch cache would do with a request | `predict/src/cache_request.rs` | `Prediction` |
+//! | Whether the cluster can commit, now or after a fault | `predict/src/network.rs` | `Outlook` |
 //! | Whether writes, reads, scheduling and controllers work | `views/cluster/availability` | `Cluster::availability` |
 //!
 //! The two in `protocol` are pure functions, so that the page can call them for a preview.

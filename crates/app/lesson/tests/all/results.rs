@@ -1,11 +1,11 @@
 //! Results are scored by their replay alone; malformed ones are rejected with a reason.
 
+use gradebook::{Gradebook, Graded};
 use lesson::grade::grade;
 use lesson::result::ResultFile;
 use lesson::{Move, Player, Rules, Variant};
 use protocol::lesson::{Lang, LessonAction, Run};
 use protocol::query::{LessonQuery, PathQuery, SubscriptionId};
-use protocol::teach::gradebook::{Gradebook, Graded};
 use protocol::teach::{Grade, MarkingSchemes};
 use protocol::{Command, Event, Input, View};
 
@@ -148,7 +148,7 @@ fn claims_are_never_scored() {
         assert_eq!(grade.unverified, Some(reason));
     }
     forged.attempt.inputs.clear();
-    let csv = protocol::teach::table::csv(&[(String::new(), graded(&forged.to_bytes()))]);
+    let csv = gradebook::table::csv(&[(String::new(), graded(&forged.to_bytes()))]);
     assert!(csv.contains(",unverified,") && csv.ends_with(",0,2,0,1,0,not met,not met,,0\r\n"), "{csv}");
 }
 

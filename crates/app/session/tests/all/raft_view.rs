@@ -6,8 +6,8 @@ use page_state::views::raft::consequences::of_action;
 use page_state::views::raft::faults::Action;
 use page_state::views::raft::layout::Layout;
 use page_state::views::raft::logs::{Cell, cell, columns, label};
+use predict::network::Network;
 use protocol::query::availability::{Capability, Reason};
-use protocol::query::network::Network;
 use protocol::query::raft::{Message, Replication};
 use protocol::query::{Cluster, ClusterQuery, RaftRole, ReplicationQuery};
 use protocol::{Config, Fault, Run};
@@ -35,8 +35,7 @@ impl Screen {
     }
 
     fn messages(&self) -> Vec<&Message> {
-        self.replication
-            .exchange(self.network())
+        predict::situation::current_exchange(self.network(), &self.replication)
             .into_iter()
             .flat_map(|exchange| exchange.messages())
             .collect()

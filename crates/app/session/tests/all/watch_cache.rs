@@ -1,9 +1,9 @@
 //! The Watch cache view, compared with what kubectl prints.
 
 use crate::common::Page;
+use predict::cache_request::{CacheRequest, Prediction, Version};
 use protocol::Input;
 use protocol::query::CacheQuery;
-use protocol::query::cache_request::{CacheRequest, Prediction, Version};
 use protocol::query::watch_cache::{Cache, CachedWrite, Change, Delivery, Reflector, Window};
 use trace::Stage;
 

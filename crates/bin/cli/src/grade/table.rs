@@ -1,7 +1,7 @@
 //! Formats grades as JSON and HTML. Names and reasons come from untrusted files, so every cell is escaped.
 
+use gradebook::table::{Row, cells};
 use protocol::teach::Grade;
-use protocol::teach::table::{Row, cells};
 use protocol::text::printable;
 use serde::Serialize;
 

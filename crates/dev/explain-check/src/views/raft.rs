@@ -5,10 +5,12 @@ use super::{Evidence, Screens, check_headline};
 use crate::Verdict;
 use i18n::headline;
 use page_state::views::raft::logs::{self, Cell, Column, Entries};
+use predict::entry_state::EntryState;
+use predict::network::Outlook;
+use predict::situation::Situation;
 use protocol::explanation::Outcome;
-use protocol::query::network::Outlook;
-use protocol::query::raft::{Situation, UserWrite, WriteState};
-use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing};
+use protocol::query::raft::{UserWrite, WriteState};
+use protocol::query::{Cluster, Member, RaftRole, Standing};
 use std::collections::BTreeSet;
 
 pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {

@@ -29,7 +29,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         let keys = super::scan(&slot, database.revision).len();
         ensure!(database.keys as usize == keys, "{} keys, but {} has {keys}", database.keys, member.name);
     }
-    let source = screens.cluster.source_of(member);
+    let source = predict::network::source_of(&screens.cluster, member);
     let applied = evidence
         .source
         .as_ref()

@@ -20,9 +20,11 @@ const RESTRICTED: [(&str, &[&str]); 6] = [
     ("kubernetes/apiserver", &["kubernetes/soak"]),
 ];
 
-/// The page, its state, its text, and the crates of plain types that it shares with the engine. They depend only on
+/// Reports whether a crate is the page, its state, or one of those that it shares with the engine. They depend only on
 /// each other.
-const PAGE: [&str; 6] = ["web", "page/state", "model/i18n", "model/protocol", "base/trace", "base/upstream"];
+fn is_in_page(name: &str) -> bool {
+    ["web", "page/", "model/", "base/trace", "base/upstream"].iter().any(|prefix| name.starts_with(prefix))
+}
 
 /// Third-party crates that need a browser. Only `web` may use them.
 const BROWSER: [&str; 7] =
@@ -70,7 +72,7 @@ fn is_allowed(name: &str, dependency: &str) -> bool {
     if group(dependency).is_none() {
         return name == "web" || !BROWSER.contains(&dependency);
     }
-    if PAGE.contains(&name) && !PAGE.contains(&dependency) {
+    if is_in_page(name) && !is_in_page(dependency) {
         return false;
     }
     match RESTRICTED.iter().find(|(restricted, _)| *restricted == dependency) {

@@ -2,9 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::network::Network;
-use super::{Cluster, Member};
-
 /// The member whose store the queries read. They send no request, so they also work without a quorum.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DataSource {
@@ -60,23 +57,4 @@ pub enum Staleness {
     Behind(u64),
     /// The members form several clusters, each with its own data.
     SeparateClusters,
-}
-
-impl Cluster {
-    /// Describes the copy of one running member. One that has the missing entries, and only awaits their commit,
-    /// counts as current, so that a warning does not flash with every write.
-    pub fn source_of(&self, m: &Member) -> DataSource {
-        let copy = StoreCopy { member: m.name.clone(), revision: m.revision };
-        let is_in_touch = Network { cluster: self, holds: &[] }
-            .leader_of(m)
-            .is_some_and(|leader| m.last_index >= leader.commit && m.term == leader.term);
-        match &self.source {
-            DataSource::Current(newest) if newest.revision == m.revision || is_in_touch => {
-                DataSource::Current(copy)
-            }
-            DataSource::Current(newest) => DataSource::Stale(copy, Staleness::Behind(newest.revision)),
-            DataSource::Stale(_, why) => DataSource::Stale(copy, *why),
-            unavailable => unavailable.clone(),
-        }
-    }
 }

@@ -3,9 +3,6 @@
 //! An *exercise* is a lesson file, and an *assignment* is a YAML stream of one or more. The page runs each [`Job`] in
 //! an engine instance of its own, so that a job cannot disturb the running cluster and can be stopped.
 
-pub mod gradebook;
-pub mod table;
-
 use crate::Input;
 use crate::lesson::{Lang, LessonSummary, Line, Recap, Selected, Variant};
 use crate::slides::{Deck, Refusal, Script};
@@ -315,11 +312,29 @@ impl Grade {
     }
 }
 
+/// What the gradebook needs of a result, beyond its [`Grade`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Marks {
+    /// The exercise's title; empty if the result was rejected.
+    pub title: String,
+    /// The name in the file, if it has spaces that [`Grade::learner`] leaves out.
+    pub spelling: Option<String>,
+    /// Whether the learner has done anything, or claims to. The file of an assignment also has the exercises that were
+    /// never opened.
+    pub is_started: bool,
+    /// The number of goals that were met after their solution had been shown.
+    pub shown: usize,
+    /// The seed of the variables that the file claims; empty without variables.
+    pub claimed_variant: String,
+    /// The seed that the name in the file gives. The two differ in a renamed copy.
+    pub own_variant: String,
+}
+
 /// A graded result, with what the page needs to explain and replay it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Work {
     pub grade: Grade,
-    pub marks: gradebook::Marks,
+    pub marks: Marks,
     /// `None` if the result was rejected.
     pub replay: Option<Replay>,
     /// The result was rejected because its version of the exercise is not among the teacher's.

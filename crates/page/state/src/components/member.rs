@@ -1,8 +1,8 @@
 //! How a member is drawn, which is the same in every picture.
 
 use i18n::{Msg, msg};
+use predict::network::Network;
 use protocol::explanation::{Condition, ProcessHistory};
-use protocol::query::network::Network;
 use protocol::query::{Member, RaftRole, Startup};
 
 /// What a member's row shows.

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use gradebook::table::{Row, mark_duplicates};
+use gradebook::{Gradebook, Graded, renamed_copies};
 use i18n::{Msg, msg};
-use protocol::teach::gradebook::{Gradebook, Graded, Marks, renamed_copies};
-use protocol::teach::table::{Row, mark_duplicates};
-use protocol::teach::{FileError, Grade, JobResult, MarkingSchemes, Replay, Work};
+use protocol::teach::{FileError, Grade, JobResult, MarkingSchemes, Marks, Replay, Work};
 use serde::Deserialize;
 use serde_bytes::ByteBuf;
 
@@ -299,7 +299,7 @@ mod tests {
     fn the_csv_names_its_columns_as_the_table_does() {
         let steps = vec![protocol::teach::Claim { goals: vec![true], ..Default::default() }; 2];
         let row = (String::new(), Grade { steps, right: vec![Some(1); 2], ..Grade::default() });
-        let header = protocol::teach::table::cells(&[row]).remove(0);
+        let header = gradebook::table::cells(&[row]).remove(0);
         let t = i18n::T(i18n::Lang::En);
         let plain = [
             msg::RESULTS_FILE,

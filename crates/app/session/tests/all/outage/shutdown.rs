@@ -7,8 +7,8 @@ use crate::operations::run;
 use i18n::T;
 use page_state::views::raft::consequences::of_action;
 use page_state::views::raft::faults::Action;
+use predict::network::Network;
 use protocol::query::availability::Capability::Writes;
-use protocol::query::network::Network;
 use protocol::query::{ProcessState, RaftRole};
 use protocol::{Config, Fault};
 

@@ -2,8 +2,6 @@
 
 mod messages;
 mod replication;
-mod situation;
 
 pub use messages::*;
 pub use replication::*;
-pub use situation::*;

@@ -3,12 +3,12 @@
 //! This selects from the request's [`Explanation`] by step. Without a request, it has the present state of the members.
 
 use i18n::{Msg, msg};
+use predict::network::Network;
 use protocol::explanation::command::{CommandExplanation, RowResult};
 use protocol::explanation::{
     Condition, Endpoint, Explanation, Found, KMS_PLUGIN, MemberReport, MessageKind, PhaseReport, PhaseState,
     ProcessHistory, ReadFrom, Stall, Summary,
 };
-use protocol::query::network::Network;
 use protocol::query::{Cluster, Member, Path, Pipeline, ProcessState, RaftRole};
 use trace::{Phase, Stage};
 

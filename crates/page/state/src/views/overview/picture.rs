@@ -1,9 +1,9 @@
 //! When Overview draws the simple picture of three boxes, and what that says about the members.
 
 use i18n::{Msg, T, msg, say};
+use predict::network::{Network, Outlook};
 use protocol::ViewKind;
 use protocol::lesson::OverviewTab;
-use protocol::query::network::{Network, Outlook};
 use protocol::query::picture::{FieldValue, Picture};
 use protocol::query::{Member, RaftRole};
 

@@ -1,7 +1,7 @@
 //! Describes what a fault would do, before it is injected.
 
+use predict::network::{Network, Outlook, Transfer};
 use protocol::Fault;
-use protocol::query::network::{Network, Outlook, Transfer};
 use protocol::query::{Cluster, Host, Link, Member, OutageCause, RaftRole, Startup};
 
 use crate::views::raft::faults::{Action, host_crashes};

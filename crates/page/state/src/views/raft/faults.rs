@@ -1,8 +1,8 @@
 //! The faults on offer for a member or the whole network.
 
 use i18n::{Msg, msg};
+use predict::network::{Network, Outlook};
 use protocol::Fault;
-use protocol::query::network::{Network, Outlook};
 use protocol::query::{Cluster, Host, Member, RaftRole, Startup};
 
 /// Cuts or restores both directions of a link.

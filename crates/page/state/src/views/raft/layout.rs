@@ -7,8 +7,8 @@
 //!           (Yes)─┴──             On the right are the cuts that are not part of a partition.
 //! ```
 
+use predict::network::Network;
 use protocol::query::Member;
-use protocol::query::network::Network;
 use protocol::query::raft::Message;
 
 use crate::components::motion::Point;

@@ -8,10 +8,11 @@
 
 use std::collections::BTreeSet;
 
+use predict::entry_state::EntryState;
+use predict::network::Network;
 use protocol::explanation::Explanation;
-use protocol::query::network::Network;
 use protocol::query::raft::{Replica, Replication, UserWrite};
-use protocol::query::{Entry, EntryState, Member, Standing};
+use protocol::query::{Entry, Member, Standing};
 use trace::Phase;
 
 use crate::views::overview::token::{TokenKind, Tokens};

@@ -3,11 +3,11 @@
 pub mod motion;
 pub mod short_names;
 
+use predict::cache_request::CacheRequest;
 use protocol::TraceId;
 use protocol::explanation::Outcome;
 use protocol::lesson::CacheTab;
 use protocol::query::Path;
-use protocol::query::cache_request::CacheRequest;
 use protocol::query::watch_cache::Cache;
 
 /// Returns the revision of a request of the user's, if etcd has its write.

@@ -16,8 +16,8 @@ mod requests;
 use cluster::{ApiServerSupervisor, World};
 use controllers::Daemon;
 use kube_client::Informer;
+use predict::network::Network;
 use protocol::query::availability::{Availability, Capability, Reason, Verdict, Wait, Works};
-use protocol::query::network::Network;
 use protocol::query::{Cluster, ProcessState};
 use sim::{Duration, Time};
 

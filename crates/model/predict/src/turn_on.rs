@@ -1,9 +1,9 @@
 //! Decides what turning encryption on for a resource does to the EncryptionConfiguration.
 
-use crate::query::encryption::{Encryption, EncryptionRule, SECRET};
+use protocol::query::encryption::{Encryption, EncryptionRule, SECRET};
 
 /// The suggested configuration: aescbc for Secrets, ConfigMaps and Pods, with identity to read existing plaintext.
-pub const EXAMPLE: &str = include_str!("../../../../../static/manifests/encryption.yaml");
+pub const EXAMPLE: &str = include_str!("../../../../static/manifests/encryption.yaml");
 
 /// What it takes to encrypt the new writes of a resource.
 #[derive(Clone, Debug, PartialEq, Eq)]

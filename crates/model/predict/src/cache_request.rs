@@ -1,6 +1,6 @@
 //! The requests that the Watch cache view offers, and what each would return now.
 
-use super::watch_cache::{Cache, Reflector};
+use protocol::query::watch_cache::{Cache, Reflector};
 
 /// A list or a watch of a cache's resource.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

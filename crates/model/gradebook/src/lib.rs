@@ -10,27 +10,10 @@
 //! A score is the number of goals that were met without their solution having been shown. Names come from untrusted
 //! files. Two that differ only in case or spaces keep a row each, because only the teacher knows who they are.
 
-use super::{Grade, name_key, table};
-use serde::{Deserialize, Serialize};
-use std::fmt;
+pub mod table;
 
-/// What the gradebook needs of a result, beyond its [`Grade`].
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Marks {
-    /// The exercise's title; empty if the result was rejected.
-    pub title: String,
-    /// The name in the file, if it has spaces that [`Grade::learner`] leaves out.
-    pub spelling: Option<String>,
-    /// Whether the learner has done anything, or claims to. The file of an assignment also has the exercises that were
-    /// never opened.
-    pub is_started: bool,
-    /// The number of goals that were met after their solution had been shown.
-    pub shown: usize,
-    /// The seed of the variables that the file claims; empty without variables.
-    pub claimed_variant: String,
-    /// The seed that the name in the file gives. The two differ in a renamed copy.
-    pub own_variant: String,
-}
+use protocol::teach::{Grade, Marks, name_key};
+use std::fmt;
 
 /// A result, after [`table::mark_duplicates`].
 #[derive(Clone, Copy)]
@@ -337,7 +320,7 @@ fn doubt(index: usize, results: &[Graded], copies: &[(usize, usize)]) -> Option<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::teach::Claim;
+    use protocol::teach::Claim;
 
     /// Returns a result in which the first `met` of three goals are met.
     fn result(learner: &str, lesson: &str, met: usize) -> (table::Row, Marks) {

@@ -1,8 +1,8 @@
 //! Determines from reachability whether the cluster can commit, now or after a fault.
 
-use crate::Fault;
-use crate::query::raft::HoldRule;
-use crate::query::{Cluster, Link, Member, RaftRole, Startup};
+use protocol::Fault;
+use protocol::query::raft::HoldRule;
+use protocol::query::{Cluster, DataSource, Link, Member, RaftRole, Staleness, Startup, StoreCopy};
 
 /// What the cluster does if nothing else changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -314,6 +314,23 @@ impl<'a> Network<'a> {
     }
 }
 
+/// Describes the copy of one running member. One that has the missing entries, and only awaits their commit,
+/// counts as current, so that a warning does not flash with every write.
+pub fn source_of(cluster: &Cluster, m: &Member) -> DataSource {
+    let copy = StoreCopy { member: m.name.clone(), revision: m.revision };
+    let is_in_touch = Network { cluster, holds: &[] }
+        .leader_of(m)
+        .is_some_and(|leader| m.last_index >= leader.commit && m.term == leader.term);
+    match &cluster.source {
+        DataSource::Current(newest) if newest.revision == m.revision || is_in_touch => {
+            DataSource::Current(copy)
+        }
+        DataSource::Current(newest) => DataSource::Stale(copy, Staleness::Behind(newest.revision)),
+        DataSource::Stale(_, why) => DataSource::Stale(copy, *why),
+        unavailable => unavailable.clone(),
+    }
+}
+
 /// Reports whether a link has added delay or loses messages.
 pub fn is_degraded(link: &Link) -> bool {
     link.delay > 0 || link.loss > 0
@@ -351,10 +368,10 @@ fn apply(cluster: &mut Cluster, fault: &Fault) {
 
 #[cfg(test)]
 mod tests {
-    use crate::query::RaftRole::{Follower, Leader, Stopped};
+    use protocol::query::RaftRole::{Follower, Leader, Stopped};
 
     use super::*;
-    use crate::query::{Process, Standing};
+    use protocol::query::{Process, Standing};
 
     /// Builds members `m1`, `m2`, … from their roles and terms. `cut` lists the pairs that are disconnected.
     fn cluster(members: &[(RaftRole, u64)], cut: &[(u8, u8)]) -> Cluster {

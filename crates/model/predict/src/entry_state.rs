@@ -3,8 +3,8 @@
 //! That is a property of the entry, and a member's own commit index is only what the member knows of it. A follower
 //! learns it from the leader's next message, and a crash can lose it.
 
-use crate::query::raft::{Replica, Replication};
-use crate::query::{Member, RaftRole};
+use protocol::query::raft::{Replica, Replication};
+use protocol::query::{Member, RaftRole};
 
 /// The state of an entry in one member's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ impl EntryState {
 mod tests {
     use super::EntryState::*;
     use super::*;
-    use crate::query::raft::TermRange;
+    use protocol::query::raft::TermRange;
 
     /// Returns the state of entry 10 of term 2 in a member whose commit index is 9. The other member has committed up
     /// to `highest_commit`, in a log of `(term, first, last)`.

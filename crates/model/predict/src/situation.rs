@@ -1,42 +1,41 @@
 //! Decides what the Raft view is about now: which messages it draws, and what its headline says.
 
-use super::{Exchange, Message, Refusal, Replication, UserWrite, WriteState};
-use crate::query::network::{Network, Outlook};
-use crate::query::{Member, RaftRole};
+use crate::network::{Network, Outlook};
+use protocol::query::raft::{Exchange, Message, Refusal, Replication, UserWrite, WriteState};
+use protocol::query::{Member, RaftRole};
 
 /// A new cluster starts in term 1, so this is the term of the election that is part of its start.
 const FIRST_ELECTION: u64 = 2;
 
-impl Replication {
-    /// Returns the latest notable exchange, if it is still true of the cluster.
-    pub fn exchange(&self, network: Network) -> Option<&Exchange> {
-        let member = |name: &str| network.cluster.members.iter().find(|m| m.name == name);
-        // An arrow through a wall, or from a member that has crashed since, would be a false picture.
-        let is_possible = |message: &Message| {
-            member(&message.from).zip(member(&message.to)).is_some_and(|(from, to)| {
-                let passes = to.role != RaftRole::Stopped && !network.is_cut(from, to);
-                // One that is due at this instant may still be lost.
-                from.role != RaftRole::Stopped && (passes || !message.has_arrived(self.now.saturating_sub(1)))
-            })
-        };
-        // A member that is cut off campaigns for ever, which must not hide what the majority does.
-        let outlook = network.outlook();
-        let matters = |request: &Message, m: &Member| {
-            let is_open = is_campaigning(m) || request.term > m.term;
-            match &outlook {
-                Outlook::Commits { leader, .. } | Outlook::Held { leader } => {
-                    m.name == *leader && m.term > FIRST_ELECTION
-                }
-                Outlook::Election => is_open && network.reaches_quorum(m),
-                Outlook::Starting | Outlook::NoQuorum | Outlook::Split => is_open,
+/// Returns the latest notable exchange, if it is still true of the cluster.
+pub fn current_exchange<'a>(network: Network, replication: &'a Replication) -> Option<&'a Exchange> {
+    let member = |name: &str| network.cluster.members.iter().find(|m| m.name == name);
+    // An arrow through a wall, or from a member that has crashed since, would be a false picture.
+    let is_possible = |message: &Message| {
+        member(&message.from).zip(member(&message.to)).is_some_and(|(from, to)| {
+            let passes = to.role != RaftRole::Stopped && !network.is_cut(from, to);
+            // One that is due at this instant may still be lost.
+            from.role != RaftRole::Stopped
+                && (passes || !message.has_arrived(replication.now.saturating_sub(1)))
+        })
+    };
+    // A member that is cut off campaigns for ever, which must not hide what the majority does.
+    let outlook = network.outlook();
+    let matters = |request: &Message, m: &Member| {
+        let is_open = is_campaigning(m) || request.term > m.term;
+        match &outlook {
+            Outlook::Commits { leader, .. } | Outlook::Held { leader } => {
+                m.name == *leader && m.term > FIRST_ELECTION
             }
-        };
-        let is_shown = |exchange: &&Exchange| match exchange.candidate() {
-            Some(name) => member(name).is_some_and(|m| matters(&exchange.requests[0], m)),
-            None => true,
-        };
-        self.notable.iter().rfind(is_shown).filter(|exchange| exchange.messages().all(is_possible))
-    }
+            Outlook::Election => is_open && network.reaches_quorum(m),
+            Outlook::Starting | Outlook::NoQuorum | Outlook::Split => is_open,
+        }
+    };
+    let is_shown = |exchange: &&Exchange| match exchange.candidate() {
+        Some(name) => member(name).is_some_and(|m| matters(&exchange.requests[0], m)),
+        None => true,
+    };
+    replication.notable.iter().rfind(is_shown).filter(|exchange| exchange.messages().all(is_possible))
 }
 
 /// The most important thing that is going on.
@@ -79,7 +78,8 @@ impl<'a> Situation<'a> {
         if outlook != Outlook::Election {
             return Situation::Outlook(outlook);
         }
-        let campaign = replication.exchange(network).filter(|exchange| exchange.candidate().is_some());
+        let campaign =
+            current_exchange(network, replication).filter(|exchange| exchange.candidate().is_some());
         let is_ignored = |request: &&Message| matches!(request.refusal, Some(Refusal::Ignored(_)));
         let unanswered = campaign.filter(|campaign| campaign.responses.is_empty());
         if let Some(request) = unanswered.and_then(|campaign| campaign.requests.iter().find(is_ignored)) {

@@ -1,8 +1,8 @@
 //! The table of grades, with one row per result and one column per goal and question. Names and reasons come from
 //! untrusted files.
 
-use super::{Grade, name_key};
-use crate::text::printable;
+use protocol::teach::{Grade, name_key};
+use protocol::text::printable;
 
 /// A file's name, and the grade of a result in it.
 pub type Row = (String, Grade);
@@ -163,7 +163,7 @@ pub fn csv(rows: &[Row]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::teach::Claim;
+    use protocol::teach::Claim;
 
     fn row(file: &str, learner: &str) -> Row {
         let steps = vec![
