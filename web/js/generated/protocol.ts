@@ -413,7 +413,7 @@ apiserver_flags: string,
  */
 etcd_flags: string,
 /**
- * Whether to write the [`samples`] to the home directory.
+ * Whether to write the [`crate::samples`] to the home directory.
  */
 samples: boolean,
 /**

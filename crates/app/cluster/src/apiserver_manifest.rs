@@ -3,7 +3,7 @@
 use crate::apiserver_instance::{ApiServerInstance, PORT};
 use crate::static_pod::{add_volume, command_items, control_plane_pod};
 use apimachinery::json::Json;
-use protocol::{Config, Profile};
+use cluster_types::{Config, Profile};
 use upstream::KUBERNETES;
 
 const PKI: &str = "/etc/kubernetes/pki";

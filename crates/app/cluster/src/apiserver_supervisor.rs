@@ -7,10 +7,10 @@ use crate::apiserver_manifest::{
 use crate::static_pod::{Container, Failure, PodSpec, Program, StaticPod, add_volume};
 use apimachinery::klog;
 use apiserver::{ApiServer, Files, Flags, StartError};
+use cluster_types::Config;
+use cluster_types::external::ADMIN_TOKEN;
+use cluster_types::status::OutageCause;
 use kube_client::jwt;
-use protocol::Config;
-use protocol::external::ADMIN_TOKEN;
-use protocol::query::OutageCause;
 use shell::Fs;
 use sim::{Duration, Process, Sim};
 use std::cell::RefCell;

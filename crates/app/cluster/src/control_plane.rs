@@ -3,9 +3,9 @@
 //! The hosts share one machine, so these commands show the processes of all of them.
 
 use crate::StaticPod;
+use cluster_types::Profile;
 use controllers::{Controllers, Daemon};
 use etcd_server::{Cluster, ShutdownSignal};
-use protocol::Profile;
 use shell::signal::{CONT, STOP};
 use shell::{Daemons, ProcessInfo};
 use sim::{Process, Sim};

@@ -10,8 +10,8 @@
 //! stops. A control plane host that is a Node also loses its kubelet.
 
 use crate::World;
-use protocol::Topology;
-use protocol::query::Host;
+use cluster_types::Topology;
+use cluster_types::status::Host;
 
 /// The cluster has no host of the given name.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]

@@ -1,10 +1,10 @@
 //! Gives the members of a new cluster a database to start on, as `etcdutl snapshot restore` on each host would.
 
 use crate::kubeadm::EtcdInstance;
+use cluster_types::{Config, Profile};
 use etcd_server::ClusterConfig;
 use etcd_server::restore::RestoreTarget;
 use mvcc::Backend;
-use protocol::{Config, Profile};
 use shell::Fs;
 use sim::Sim;
 

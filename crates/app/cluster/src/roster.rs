@@ -4,9 +4,9 @@
 //! before it has a process.
 
 use crate::{Slot, World};
+use cluster_types::status::Standing;
 use collect::CollectTree;
 use etcd_server::{MemberInfo, Membership};
-use protocol::query::Standing;
 use std::cmp::Reverse;
 
 /// Every member of the configuration, and every etcd process of the cluster.

@@ -9,7 +9,7 @@
 
 use crate::upgrade::Releases;
 use bytes::Bytes;
-use protocol::Config;
+use cluster_types::Config;
 use serde::{Deserialize, Serialize};
 
 const MAGIC: &[u8] = b"etcdscope world\n";

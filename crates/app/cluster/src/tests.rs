@@ -1,5 +1,5 @@
 use crate::*;
-use protocol::Config;
+use cluster_types::Config;
 
 fn world(seed: u64) -> World {
     let config = Config { seed, kube: false, ..Config::default() };

@@ -5,7 +5,8 @@ use crate::SavedCluster;
 use apimachinery::catalog::Gvk;
 use apimachinery::types::corev1::Pod;
 use apimachinery::yaml;
-use protocol::{Config, Replacement};
+use cluster_types::Config;
+use cluster_types::status::Replacement;
 use serde::{Deserialize, Serialize};
 use upstream::{ETCD, KUBERNETES};
 

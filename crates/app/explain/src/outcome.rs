@@ -11,8 +11,7 @@ use protocol::explanation::{
     Action, AdmissionSummary, Change, Effect, Explanation, Failure, NoWrite, Outcome, ReadVerdict, Source,
     Subject, Summary, WriteKind,
 };
-use protocol::query::Pipeline;
-use trace::{Attribute, Phase, Stage, StorageOp, StorageResult, find};
+use trace::{Attribute, Phase, Pipeline, Stage, StorageOp, StorageResult, find};
 use wire::Message;
 use wire::etcdserverpb::DeleteRangeResponse;
 

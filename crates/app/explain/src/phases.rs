@@ -14,9 +14,8 @@ use crate::ending;
 use crate::steps::{has_failed, stage_of, wrote};
 use crate::walk::Walk;
 use protocol::explanation::PhaseState;
-use protocol::query::Pipeline;
 use sim::SpanRecord;
-use trace::{AdmissionResult, Attribute, Phase, Stage, StorageOp, StrategyStep, find};
+use trace::{AdmissionResult, Attribute, Phase, Pipeline, Stage, StorageOp, StrategyStep, find};
 
 /// The number of an update's earlier attempts that keep their phases. Those before are part of the first Read.
 const MAX_EARLIER_ATTEMPTS: usize = 3;

@@ -16,9 +16,9 @@ use crate::request_trace::{releases_for_service, server};
 use crate::{ending, phases};
 use indexmap::IndexMap;
 use protocol::explanation::Failure;
-use protocol::query::{Pipeline, RequestStep, Steps};
+use protocol::query::{RequestStep, Steps};
 use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
-use trace::{Attribute, MvccResult, Phase, RouteReason, Stage, find};
+use trace::{Attribute, MvccResult, Phase, Pipeline, RouteReason, Stage, find};
 use wire::Message;
 use wire::etcdserverpb::{MemberListRequest, RangeRequest, TxnRequest};
 

@@ -3,12 +3,12 @@
 use crate::{Context, ending, provenance, steps, summary};
 use inspect::provenance::Provenance;
 use protocol::explanation::Failure;
-use protocol::query::{Pipeline, RequestStep, Steps};
+use protocol::query::{RequestStep, Steps};
 use sim::{Duration, SpanId, SpanRecord, TraceRecord};
 use std::cell::OnceCell;
 use std::ops::Range;
 use std::rc::Rc;
-use trace::{Attribute, Phase, Stage, find};
+use trace::{Attribute, Phase, Pipeline, Stage, find};
 
 /// A member that gets an entry this long after its commit took no part in the request, but has caught up since.
 const STRAGGLER: Duration = Duration::from_millis(100);

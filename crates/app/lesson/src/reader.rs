@@ -4,10 +4,9 @@
 use crate::markup::{Markup, Template, Text};
 use apimachinery::json::Json;
 use cel::Program;
-use protocol::query::Pipeline;
 use protocol::teach::{Problem, ProblemKind, Warning};
 use std::cell::RefCell;
-use trace::{Phase, Stage};
+use trace::{Phase, Pipeline, Stage};
 
 /// The requirements that a lesson file must meet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,10 +4,9 @@ use crate::action::{Action, Kind};
 use crate::format::Step;
 use crate::target::Target;
 use protocol::TraceId;
-use protocol::query::Pipeline;
 use session::Session;
 use std::collections::BTreeSet;
-use trace::{Client, Phase};
+use trace::{Client, Phase, Pipeline};
 
 /// The requests with which the learner has met actions.
 pub struct StepRequests {

@@ -21,6 +21,7 @@ mod note;
 mod obstacle;
 mod origin;
 mod phase;
+mod pipeline;
 mod read;
 mod request;
 mod safeguards;
@@ -40,6 +41,7 @@ pub use note::{DryRun, FileLine, Finding, Gap, InputFault, Negative, Note, Objec
 pub use obstacle::Obstacle;
 pub use origin::Origin;
 pub use phase::Phase;
+pub use pipeline::Pipeline;
 pub use read::{
     CachePart, KeyHistory, KeyRevision, ProviderAttempt, ProviderResult, RangeRead, ReadSource, RouteReason,
     provider_and_key,

@@ -2,9 +2,9 @@
 
 use crate::{Case, Verdict};
 use protocol::explanation::{Failure, Outcome, PhaseReport, PhaseState};
-use protocol::query::{Pipeline, RequestStep};
+use protocol::query::RequestStep;
 use sim::{Duration, SpanId};
-use trace::{AdmissionResult, Attribute, MvccResult, Phase, Stage, find};
+use trace::{AdmissionResult, Attribute, MvccResult, Phase, Pipeline, Stage, find};
 
 /// A request has ended when nothing has happened in it for this long, and no span is open.
 const QUIET: Duration = Duration::from_millis(200);

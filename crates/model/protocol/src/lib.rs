@@ -8,18 +8,15 @@
 //! - [`View`]: read-only. It must not draw random numbers or advance the event index.
 //! - [`Run`]: controls virtual time.
 //!
-//! [`Input`] and [`Config`] are persisted in share links, results and saves, so a change to them needs a new version
-//! of those formats. Other types are only exchanged within one build. [`host`] describes the framing.
+//! [`Input`] and [`Config`] are saved, and are declared in [`cluster_types`]. The other types are only exchanged within
+//! one build. [`host`] describes the framing.
 
 pub mod backup;
-mod deployment;
 pub mod explanation;
-pub mod external;
 pub mod host;
 pub mod json;
 pub mod lesson;
 pub mod query;
-pub mod samples;
 pub mod scenario;
 mod size;
 pub mod sizing;
@@ -32,7 +29,10 @@ pub mod view;
 mod view_kind;
 pub mod worker;
 
-pub use deployment::{Profile, Topology};
+pub use cluster_types::{
+    Config, Fault, Input, MAX_APISERVERS, MAX_MEMBERS, MAX_NODES, Profile, REPLAY_VERSION, Tamper, TermId,
+    Topology, TraceId, WorkloadAction, external, samples, status::Replacement,
+};
 pub use query::{AnyQuery, Query, QueryResult, SubscriptionId};
 pub use size::format_size;
 pub use upstream::{ETCD, KUBERNETES};
@@ -40,15 +40,10 @@ pub use view::{Diagnostic, Suggestion, View};
 pub use view_kind::ViewKind;
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
-use trace::{Safeguard, Stage};
+use trace::Stage;
 
 /// Protocol version, reported in decoding errors.
 pub const VERSION: u32 = 1;
-
-/// Identifies the behaviour of the simulation. Inputs replay exactly only under the version that recorded them.
-///
-/// Raise it whenever the same inputs can give other events, bytes or grades, or an [`Input`] is encoded differently.
-pub const REPLAY_VERSION: u32 = 16;
 
 /// A message from the page to the engine.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -61,257 +56,11 @@ pub enum Command {
     Run(Run),
 }
 
-/// The initial configuration of a cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Config {
-    /// Seed for all randomness. The same seed and inputs produce the same bytes.
-    pub seed: u64,
-    /// etcd members: 1 to [`MAX_MEMBERS`].
-    pub members: u8,
-    /// Number of nodes, each with a kubelet: 0 to [`MAX_NODES`].
-    pub nodes: u16,
-    /// Whether kubelets are hollow, like kubemark's: Pods start immediately and no events are emitted.
-    pub hollow: bool,
-    /// Whether the scheduler and the controllers run; without them Pods stay Pending.
-    pub controllers: bool,
-    /// Whether Kubernetes runs. If false, there is only an empty etcd cluster at revision 1.
-    pub kube: bool,
-    /// The text of an EncryptionConfiguration to start with.
-    pub encryption: Option<String>,
-    /// Additional command-line flags for kube-apiserver.
-    pub apiserver_flags: String,
-    /// Additional command-line flags for every etcd member.
-    pub etcd_flags: String,
-    /// Whether to write the [`samples`] to the home directory.
-    pub samples: bool,
-    /// API servers: 1 to [`MAX_APISERVERS`].
-    pub apiservers: u8,
-    /// How etcd is installed.
-    pub profile: Profile,
-    /// Which processes share a host. See [`Config::effective_topology`] for the default.
-    pub topology: Option<Topology>,
-    /// The date at which the cluster starts, in seconds since the Unix epoch. The default is 2026-01-01.
-    pub start_date: Option<u32>,
-    /// Whether the scheduler and the controller manager are static Pods that hold Leases. See
-    /// [`Config::elects_leaders`]. The clusters and links of version 0.1.0 lack this field.
-    #[serde(default)]
-    pub leader_elect: bool,
-}
-
-/// The largest number of etcd members that a cluster starts with.
-pub const MAX_MEMBERS: u8 = 5;
-
-/// The largest number of API servers.
-pub const MAX_APISERVERS: u8 = 3;
-
-/// The largest number of nodes.
-pub const MAX_NODES: u16 = 1000;
-
-impl Config {
-    /// Returns the configuration for a first visit to the page.
-    pub fn page() -> Config {
-        Config { samples: true, profile: Profile::Kubeadm, leader_elect: true, ..Config::default() }
-    }
-
-    /// Returns a kubeadm cluster with one control plane host, as in minikube and the CKA and CKS exams.
-    pub fn single_control_plane() -> Config {
-        Config { members: 1, ..Config::page() }
-    }
-
-    /// Reports whether `leader_elect` applies to this cluster: it needs the kubeadm profile and the controllers.
-    pub fn can_elect_leaders(&self) -> bool {
-        self.profile == Profile::Kubeadm && self.kube && self.controllers
-    }
-
-    /// Reports whether `leader_elect` is set and applies.
-    pub fn elects_leaders(&self) -> bool {
-        self.leader_elect && self.can_elect_leaders()
-    }
-
-    /// Returns the topology. If none is set, a kubeadm cluster is stacked and a basic one has no hosts.
-    pub fn effective_topology(&self) -> Option<Topology> {
-        self.topology.or((self.profile == Profile::Kubeadm).then_some(Topology::Stacked))
-    }
-}
-
-impl Default for Config {
-    fn default() -> Self {
-        Config {
-            seed: 1,
-            members: 3,
-            nodes: 1,
-            hollow: false,
-            controllers: true,
-            kube: true,
-            encryption: None,
-            apiserver_flags: String::new(),
-            etcd_flags: String::new(),
-            samples: false,
-            apiservers: 1,
-            profile: Profile::Basic,
-            topology: None,
-            start_date: None,
-            leader_elect: false,
-        }
-    }
-}
-
-/// Identifies a terminal. Assigned by the page, from 1.
-pub type TermId = u32;
-
-/// Identifies a request and the work it caused.
-pub type TraceId = u64;
 /// Identifies one run of a client, such as kubectl.
 pub type RunId = u64;
 
 /// Identifies one execution of a stage.
 pub type SpanId = u64;
-
-/// A user action that changes the cluster.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Input {
-    /// Starts a shell in a new terminal, which then sends [`Event::Prompt`].
-    TermOpen { term: TermId, cols: u16, rows: u16 },
-    /// Reports a new terminal size. No program depends on it.
-    TermResize { term: TermId, cols: u16, rows: u16 },
-    /// Sends a line, without its terminator, to the shell or the running command.
-    TermLine { term: TermId, line: String },
-    /// Ctrl-C.
-    TermInterrupt { term: TermId },
-    /// Ctrl-D on an empty line.
-    TermEof { term: TermId },
-    /// Interrupts the running command and exits the shell.
-    TermClose { term: TermId },
-    /// Writes a file. `path` is absolute or relative to the home directory.
-    WriteFile { path: String, data: Vec<u8> },
-    /// Completes the [`Event::Edit`] numbered `effect`. `text` is `None` if the editor was closed without
-    /// saving.
-    Edited { effect: u64, text: Option<String> },
-    /// Enables encryption at rest with this EncryptionConfiguration, or disables it, and restarts the API
-    /// server with the index `server`, or all of them. An invalid configuration is rejected.
-    Encryption { config: Option<String>, server: Option<usize> },
-    /// Injects or clears a fault.
-    Fault(Fault),
-    /// Blocks a request (every request, if `trace` is `None`) before a stage while the cluster keeps running.
-    Hold {
-        trace: Option<TraceId>,
-        #[cfg_attr(test, ts(type = "string"))]
-        stage: Stage,
-        /// Limits the hold to one process.
-        process: Option<String>,
-    },
-    /// Removes the [`Input::Hold`] with the same fields.
-    Release {
-        trace: Option<TraceId>,
-        #[cfg_attr(test, ts(type = "string"))]
-        stage: Stage,
-        process: Option<String>,
-    },
-    /// An action in the running lesson.
-    Lesson(lesson::LessonAction),
-    /// Removes a file. A directory is rejected.
-    RemoveFile { path: String },
-    /// Renames a file, unless `to` exists.
-    RenameFile { from: String, to: String },
-    /// Changes stored values behind the API server's back.
-    Tamper(Tamper),
-    /// Switches a safeguard on or off in every process. A saved cluster opens with all of them on.
-    Safeguard {
-        #[cfg_attr(test, ts(type = "string"))]
-        safeguard: Safeguard,
-        enabled: bool,
-    },
-    /// Starts or stops the workload whose history the guarantees are checked on.
-    Workload(WorkloadAction),
-    /// A message from a program outside the simulation.
-    External(external::CallId, external::Message),
-    /// Delays what the servers send to the watches of a [`query::Program`] by `delay` ns, at most one minute.
-    DelayWatches { program: String, delay: u64 },
-}
-
-/// Controls the run that [`query::GuaranteesQuery`] describes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum WorkloadAction {
-    /// Starts the clients, and leaves the faults to the user.
-    Start,
-    /// Starts the clients and a random series of faults, after which the run stops.
-    StartWithFaults,
-    /// Clears every fault of the members, stops the clients, and runs the checks once the cluster has recovered.
-    Stop,
-}
-
-impl WorkloadAction {
-    /// Every action.
-    pub const ALL: [WorkloadAction; 3] =
-        [WorkloadAction::Start, WorkloadAction::StartWithFaults, WorkloadAction::Stop];
-
-    /// Returns the name in lesson files.
-    pub fn name(self) -> &'static str {
-        match self {
-            WorkloadAction::Start => "start",
-            WorkloadAction::StartWithFaults => "start-with-faults",
-            WorkloadAction::Stop => "stop",
-        }
-    }
-}
-
-/// A change that someone with write access to etcd, but without the encryption keys, can make. It is one etcd
-/// transaction.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Tamper {
-    /// Inverts the lowest bit of the byte at `offset` in the stored value.
-    Flip { key: Vec<u8>, offset: u32 },
-    /// Exchanges the stored values of two keys.
-    Swap { key: Vec<u8>, other: Vec<u8> },
-    /// Puts back every tampered value that has not been written since. Share links have it under its first name.
-    #[serde(rename = "Restore")]
-    Undo,
-}
-
-/// A fault to inject or clear. Processes are identified by name (`m1`, `kube-apiserver`), and held messages
-/// by [`query::raft::Message::id`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Fault {
-    /// Kills a process. Unsynced writes are lost.
-    Crash { process: String },
-    /// Shuts a process down gracefully, like SIGTERM. A member drains its clients and hands over its leadership first.
-    Stop { process: String },
-    /// Restarts a crashed or stopped process from its disk. If its host is stopped, starts the host.
-    Restart { process: String },
-    /// Suspends a process, like SIGSTOP.
-    Pause { process: String },
-    /// Resumes a suspended process, like SIGCONT.
-    Resume { process: String },
-    /// Cuts the link from one member to another, in that direction only unless `both`.
-    Cut { from: String, to: String, both: bool },
-    /// Reverts a [`Fault::Cut`]. Lost messages are not redelivered.
-    Heal { from: String, to: String, both: bool },
-    /// Adds `delay` (ns, at most one minute) and `loss` (per thousand messages) to one direction of a link.
-    Link { from: String, to: String, delay: u64, loss: u16 },
-    /// Transfers leadership to a member, like `etcdctl move-leader`.
-    Lead { process: String },
-    /// Holds the messages of a `raftpb.MessageType` on a link. An empty `kind` matches all.
-    HoldMessages { from: String, to: String, kind: String },
-    /// Removes the [`Fault::HoldMessages`] with the same fields and delivers its messages.
-    ReleaseMessages { from: String, to: String, kind: String },
-    /// Delivers a held message.
-    Deliver { message: u64 },
-    /// Discards a held message.
-    Drop { message: u64 },
-    /// Delivers a copy of a held message and keeps holding it.
-    Duplicate { message: u64 },
-    /// Cuts the power of a [`query::Host`], which crashes its processes.
-    StopHost { host: String },
-    /// Starts a stopped host and its processes.
-    StartHost { host: String },
-    /// Makes each fsync of a member's disk take `fsync` ns, at most one minute. A healthy disk takes 1 ms.
-    SlowDisk { process: String, fsync: u64 },
-}
 
 /// Why a process has not started, or has not become the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -397,17 +146,6 @@ pub enum Event {
     Restored(backup::Startup),
     /// A terminal is to show or hide what is typed for its running command, as `read -s` asks.
     Echo { term: TermId, on: bool },
-}
-
-/// A version, an image or a flag that an upgrade has replaced.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Replacement {
-    /// What the cluster had.
-    pub old: String,
-    /// What it has now; empty if that has been removed.
-    pub new: String,
-    /// The files outside the manifest directories in which it was replaced, such as a backup of a manifest.
-    pub copies: Vec<String>,
 }
 
 /// The state of the simulation after a call. The worker uses it to schedule the next one.

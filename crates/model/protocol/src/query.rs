@@ -24,9 +24,9 @@ pub use bytes::{
     Step, StorageSupport, StoredRow, TamperEffect, Value,
 };
 pub use cluster::{
-    ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, ProcessState, Program,
-    RaftRole, Setting, Standing, Startup, quorum,
+    ApiServer, Cluster, Entry, Link, Member, Outage, Process, ProcessState, Program, Setting, Startup, quorum,
 };
+pub use cluster_types::status::{Host, OutageCause, RaftRole, Standing};
 pub use data_source::{DataSource, Staleness, StoreCopy};
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use overview::{
@@ -34,7 +34,7 @@ pub use overview::{
     Written,
 };
 pub use result::{Missing, Query, QueryResult};
-pub use steps::{Pipeline, RequestStep, Steps, Stride};
+pub use steps::{RequestStep, Steps, Stride};
 
 use serde::{Deserialize, Serialize};
 

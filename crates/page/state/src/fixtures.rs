@@ -1,9 +1,9 @@
 //! Values for the tests of this crate.
 
 use protocol::query::{
-    Cluster, Link, Member, Path, Pipeline, Process, RaftRole, Request, RequestStep, StageSpan, Steps,
+    Cluster, Link, Member, Path, Process, RaftRole, Request, RequestStep, StageSpan, Steps,
 };
-use trace::{Phase, Stage};
+use trace::{Phase, Pipeline, Stage};
 
 /// Returns request 7, whose span IDs are ten times the step numbers, from 1.
 pub fn path(steps: &[(Stage, Phase)], next: Option<(Stage, Phase)>) -> Path {

@@ -15,9 +15,9 @@
 
 pub mod command;
 
-use protocol::query::{Pipeline, Request, ShownCommand};
+use protocol::query::{Request, ShownCommand};
 use protocol::{RunId, TraceId};
-use trace::{Phase, Stage};
+use trace::{Phase, Pipeline, Stage};
 
 use crate::components::api_server;
 use crate::components::lesson::step;

@@ -3,9 +3,9 @@
 //! The position is a cursor into the steps that the engine has recorded. The engine has to run only when the cursor
 //! passes the last of them, so stepping through a finished request does not move the cluster.
 
-use protocol::query::{Path, Pipeline, RequestStep, StageSpan, Stride};
+use protocol::query::{Path, RequestStep, StageSpan, Stride};
 use protocol::{SpanId, TraceId};
-use trace::{Phase, Stage};
+use trace::{Phase, Pipeline, Stage};
 
 /// What Overview shows of the followed request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

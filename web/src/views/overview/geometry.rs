@@ -6,8 +6,7 @@
 //!  watchers ◀┄┄ cache ┄┄┄┄┄●┄┄┄┄ │         │     the watch event
 //! ```
 
-use protocol::query::Pipeline;
-use trace::Phase;
+use trace::{Phase, Pipeline};
 
 use crate::state::components::motion::Point;
 use crate::state::views::overview::diagram::{Diagram, Wire};

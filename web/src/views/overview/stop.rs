@@ -2,8 +2,7 @@
 
 use i18n::terms;
 use protocol::explanation::{PhaseState, Summary};
-use protocol::query::Pipeline;
-use trace::Phase;
+use trace::{Phase, Pipeline};
 use yew::prelude::*;
 
 use super::Scene;

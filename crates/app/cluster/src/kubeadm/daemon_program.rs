@@ -5,10 +5,10 @@ use crate::static_pod::{Container, Failure, PodSpec, Program, StaticPod, control
 use crate::{ApiServerInstance, ApiServerSupervisor};
 use apimachinery::klog;
 use apiserver::ApiServer;
+use cluster_types::Profile;
+use cluster_types::status::OutageCause;
 use controllers::{Controllers, Daemon, Election};
 use kube_client::leader_election::Log;
-use protocol::Profile;
-use protocol::query::OutageCause;
 use shell::Fs;
 use sim::{Duration, Process, Sim};
 use std::cell::RefCell;

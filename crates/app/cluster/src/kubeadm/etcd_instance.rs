@@ -2,7 +2,7 @@
 
 use crate::ApiServerInstance;
 use crate::static_pod::command_items;
-use protocol::{Config, Topology};
+use cluster_types::{Config, Topology};
 use upstream::ETCD;
 
 /// The directory of etcd's certificates.

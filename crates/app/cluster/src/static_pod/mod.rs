@@ -19,10 +19,10 @@ pub(crate) use attempt::{Attempt, KILLED, LogOptions};
 pub(crate) use manifest::{Container, add_volume, command_items, control_plane_pod};
 
 use apiserver::UnmodelledSetting;
+use cluster_types::Profile;
+use cluster_types::status::OutageCause;
 use etcd_server::ShutdownSignal;
 use indexmap::IndexMap;
-use protocol::Profile;
-use protocol::query::OutageCause;
 use shell::Fs;
 use sim::{Duration, Process, Sim, Task, Time};
 use std::cell::{Cell, RefCell};

@@ -19,8 +19,7 @@ pub(crate) use update::conflicts;
 
 use crate::walk::Walk;
 use protocol::explanation::Summary;
-use protocol::query::Pipeline;
-use trace::{Phase, Stage};
+use trace::{Phase, Pipeline, Stage};
 
 /// Summarizes a phase; `None` if it has recorded nothing.
 pub(crate) fn of(walk: &Walk, phase: Phase) -> Option<Summary> {

@@ -4,10 +4,9 @@ use super::Probe;
 use apimachinery::errors::qualified;
 use explain::request_trace::{full_target, info, is_auxiliary, outcome, server};
 use prost::Message;
-use protocol::query::Pipeline;
 use sim::{RunStatus, TraceRecord};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Attribute, Client, Modifies, Note, ReadSource, Stage, find};
+use trace::{Attribute, Client, Modifies, Note, Pipeline, ReadSource, Stage, find};
 use wire::etcdserverpb::{RangeRequest, RangeResponse};
 
 /// A request and its progress. All calls of an etcdctl command count as one, which has the ID of the first and the

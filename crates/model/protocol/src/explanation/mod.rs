@@ -50,7 +50,7 @@ pub struct Explanation {
     pub call: Option<call::EtcdCall>,
     /// The ID of the [`changes::Write`] that it made, while the journal has that.
     pub change: Option<u64>,
-    /// One for each of [`crate::query::Pipeline::phases`].
+    /// One for each of [`trace::Pipeline::phases`].
     pub phases: Vec<PhaseReport>,
     /// Where a backend commit put the written row; `None` until one has.
     pub disk: Option<DiskSummary>,

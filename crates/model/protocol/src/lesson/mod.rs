@@ -8,8 +8,9 @@ mod selection;
 mod tab_names;
 
 pub use action::{Action, ActionKind, ActionStatus, Miss, Reading, SentRequest};
+pub use cluster_types::lesson::{LessonAction, Selection, SelectionKind};
 pub use keep::{Keep, KeepStatus, Loss};
-pub use selection::{Evidence, Mark, Part, Selected, Selection, SelectionKind};
+pub use selection::{Evidence, Mark, Part, Selected};
 pub use tab_names::tabs;
 
 use crate::{Input, TraceId, ViewKind};
@@ -23,27 +24,6 @@ pub enum Lang {
     En,
     Ko,
     Ja,
-}
-
-/// A learner's action, logged for grading by replay. Steps and options are numbered from 1.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum LessonAction {
-    /// Answers a prediction. Only the first answer to the current step counts.
-    #[serde(rename = "Answer")]
-    Choose { step: u16, option: u16 },
-    /// Leaves a step. One that has no actions is completed by it, once its prediction is answered.
-    Continue { step: u16 },
-    /// Reveals the next hint of the current action or step.
-    Hint,
-    /// Reveals the solution of the current action.
-    Solution,
-    /// Reports what the learner has selected. It counts only if the step's current action asks for that kind.
-    Select { step: u16, selection: Selection },
-    /// Answers an action that asks for a value. `action` counts the step's actions and then its goals.
-    Enter { step: u16, action: u16, value: String },
-    /// Starts the clock for an action of the kind [`ActionKind::Play`].
-    Play { step: u16 },
 }
 
 /// Selects the values of an exercise's variables.

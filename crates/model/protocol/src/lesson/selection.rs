@@ -1,96 +1,10 @@
 //! What can be selected in the page: the answer to a find action, and the evidence of a step.
 
-use super::ViewSelection;
+use super::{Selection, ViewSelection};
 use crate::explanation::changes::Write;
-use crate::query::RaftRole;
-use crate::query::storage::PageRef;
 use crate::{TermId, ViewKind};
+use cluster_types::status::RaftRole;
 use serde::{Deserialize, Serialize};
-use trace::Phase;
-
-/// One item in a view.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Selection {
-    /// Overview: a phase of the followed request.
-    Phase(#[cfg_attr(test, ts(type = "string"))] Phase),
-    /// Changes: a write, by its ID in the journal.
-    Write(u64),
-    /// Keys: an etcd key.
-    Key(String),
-    /// Keys: an entry of a key's history.
-    Revision { key: String, revision: i64 },
-    /// A field by its path, wherever it is shown.
-    Field(String),
-    /// Bytes: these offsets of the decrypted value, inclusive.
-    Bytes { from: u32, to: u32 },
-    /// Raft: a member by name.
-    Member(String),
-    /// Storage: a page of the database file.
-    Page(PageRef),
-    /// Metrics: a chart, by the name of its metric.
-    Metric(String),
-}
-
-/// The variant of a [`Selection`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum SelectionKind {
-    Phase,
-    Write,
-    Key,
-    Revision,
-    Field,
-    Bytes,
-    Member,
-    Page,
-    Metric,
-}
-
-impl Selection {
-    /// Reports whether it is `phase`, or the phase that takes its place in an update.
-    pub fn is_phase(&self, phase: Phase) -> bool {
-        let same = [Some(phase), crate::query::Pipeline::Update.counterpart(phase)];
-        matches!(self, Selection::Phase(selected) if same.contains(&Some(*selected)))
-    }
-
-    /// Returns the variant.
-    pub fn kind(&self) -> SelectionKind {
-        match self {
-            Selection::Phase(_) => SelectionKind::Phase,
-            Selection::Write(_) => SelectionKind::Write,
-            Selection::Key(_) => SelectionKind::Key,
-            Selection::Revision { .. } => SelectionKind::Revision,
-            Selection::Field(_) => SelectionKind::Field,
-            Selection::Bytes { .. } => SelectionKind::Bytes,
-            Selection::Member(_) => SelectionKind::Member,
-            Selection::Page(_) => SelectionKind::Page,
-            Selection::Metric(_) => SelectionKind::Metric,
-        }
-    }
-}
-
-impl SelectionKind {
-    /// Every kind, from the broadest to the most specific.
-    pub const ALL: [SelectionKind; 9] = {
-        use SelectionKind::*;
-        [Key, Metric, Member, Phase, Write, Revision, Page, Field, Bytes]
-    };
-
-    /// Returns the name in lesson files.
-    pub fn name(self) -> &'static str {
-        match self {
-            SelectionKind::Phase => "phase",
-            SelectionKind::Write => "write",
-            SelectionKind::Key => "key",
-            SelectionKind::Revision => "revision",
-            SelectionKind::Field => "field",
-            SelectionKind::Bytes => "bytes",
-            SelectionKind::Member => "member",
-            SelectionKind::Page => "page",
-            SelectionKind::Metric => "metric",
-        }
-    }
-}
 
 /// A selection, with what is needed to name it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -115,7 +29,7 @@ impl From<Selection> for Selected {
 pub struct Evidence {
     /// Only its view, tab, cache and server are set.
     pub view: ViewSelection,
-    /// In the order of [`SelectionKind::ALL`].
+    /// In the order of [`super::SelectionKind::ALL`].
     pub selections: Vec<Selection>,
     pub mark: Option<Mark>,
 }

@@ -1,5 +1,6 @@
 //! The cluster: members with their Raft state, the other processes, and the links between members.
 
+use cluster_types::status::{Host, OutageCause, RaftRole, Standing};
 use serde::{Deserialize, Serialize};
 
 /// The processes of the cluster and the links between etcd members.
@@ -121,43 +122,12 @@ impl Cluster {
     }
 }
 
-/// A machine, whose processes fail together.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Host {
-    /// `cp1`, `cp2`, … for a control plane host, and `etcd1`, `etcd2`, … for a host of external etcd.
-    pub name: String,
-    /// False from [`crate::Fault::StopHost`] until it is started.
-    pub running: bool,
-    /// The names of its API server, its etcd member and its other static Pods.
-    pub processes: Vec<String>,
-    /// The name of its kubelet's process.
-    pub kubelet: String,
-}
-
 /// A process that is down, or that cannot serve the cluster's data. It can have several causes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outage {
     /// The name of its process.
     pub process: String,
     pub cause: OutageCause,
-}
-
-/// The reason for an [`Outage`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum OutageCause {
-    /// The file at the path `manifest` has been moved or removed.
-    ManifestMissing { manifest: String },
-    /// The manifest is invalid or the program exited. `error` is also in the file at the path `log`.
-    Failed { error: String, log: String },
-    /// The program needs the file or socket `path`, which no volume provides.
-    NotMounted { path: String },
-    /// No volume provides the data directory `path`, so the member has started with an empty one.
-    DataNotMounted { path: String },
-    /// A watch cache of this API server has data from before a restore, which its watch will not correct.
-    MissedRestore,
-    /// The running members form several clusters. Each one's ID is listed with the names of its members.
-    /// `is_forced` if that is due to `--force-new-cluster` rather than a restore.
-    ClusterIdMismatch { clusters: Vec<(u64, Vec<String>)>, is_forced: bool },
 }
 
 /// An API server, and how it disagrees with the others.
@@ -240,20 +210,6 @@ impl Member {
     }
 }
 
-/// A member's place in the Raft configuration, whether or not it is running.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Standing {
-    /// It counts in a quorum.
-    #[default]
-    Voter,
-    /// It receives the log, and has no vote.
-    Learner,
-    /// It was a member. Its ID cannot join again.
-    Removed,
-    /// It has not been added, or belongs to another cluster.
-    Outsider,
-}
-
 /// What [`crate::Fault::Restart`] can do for a stopped member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Startup {
@@ -266,21 +222,6 @@ pub enum Startup {
     Doubtful,
     /// Nothing, because it has no process or no manifest.
     Impossible,
-}
-
-/// A member's Raft state (`StateType` in `go.etcd.io/raft/v3`).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum RaftRole {
-    #[default]
-    Follower,
-    Leader,
-    Candidate,
-    /// Runs a pre-vote, without incrementing its term.
-    PreCandidate,
-    /// Replicates the log but does not vote.
-    Learner,
-    /// The process is down.
-    Stopped,
 }
 
 /// An entry of a member's Raft log.

@@ -2,6 +2,7 @@
 //!
 //! The same results describe a member's `member/snap/db` and a snapshot file that the user opened. Sizes are in bytes.
 
+pub use cluster_types::lesson::PageRef;
 use serde::{Deserialize, Serialize};
 
 /// The maximum length of [`PageMap::cells`].
@@ -198,18 +199,6 @@ pub struct Alarm {
 pub enum AlarmKind {
     NoSpace,
     Corrupt,
-}
-
-/// Selects a page.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum PageRef {
-    Id(u64),
-    /// Whichever page holds a revision of a key, by default the latest. Commits move a row from page to page.
-    Row {
-        key: Vec<u8>,
-        revision: Option<i64>,
-    },
 }
 
 /// One page, with its overflow pages.

@@ -9,8 +9,8 @@ use protocol::explanation::{
     Condition, Endpoint, Explanation, Found, KMS_PLUGIN, MemberReport, MessageKind, PhaseReport, PhaseState,
     ProcessHistory, ReadFrom, Stall, Summary,
 };
-use protocol::query::{Cluster, Member, Path, Pipeline, ProcessState, RaftRole};
-use trace::{Phase, Stage};
+use protocol::query::{Cluster, Member, Path, ProcessState, RaftRole};
+use trace::{Phase, Pipeline, Stage};
 
 use crate::components::member::{MemberLook, MemberState};
 use crate::stepper::{Cursor, Screen};

@@ -26,7 +26,7 @@ pub fn process_name(program: &str) -> String {
 
 /// A server, by its zero-based index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Server {
     ApiServer(u8),
     /// The client port of an etcd member.
@@ -35,7 +35,7 @@ pub enum Server {
 
 /// What a program sends.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ExternalMessage"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "ExternalMessage"))]
 pub enum Message {
     /// Holds an idle connection to a server, so that a real connection can be closed when that one is.
     Connect(Server),
@@ -48,7 +48,7 @@ pub enum Message {
         target: String,
         headers: Headers,
         #[serde(with = "serde_bytes")]
-        #[cfg_attr(test, ts(type = "number[]"))]
+        #[cfg_attr(feature = "typescript", ts(type = "number[]"))]
         body: Vec<u8>,
     },
     /// Starts a call to a member. `path` names the method, as in `/etcdserverpb.KV/Put`.
@@ -56,7 +56,7 @@ pub enum Message {
     /// Length-prefixed request messages, or parts of them. `end` half-closes the call.
     GrpcData {
         #[serde(with = "serde_bytes")]
-        #[cfg_attr(test, ts(type = "number[]"))]
+        #[cfg_attr(feature = "typescript", ts(type = "number[]"))]
         data: Vec<u8>,
         end: bool,
     },
