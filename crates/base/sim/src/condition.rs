@@ -3,7 +3,7 @@
 use crate::process::ProcId;
 use crate::{Process, Sim, Time};
 use std::collections::VecDeque;
-use trace::Activity;
+use trace::{Activity, ClusterEvent, ClusterEventKind};
 
 /// The number of changes that are kept for each process.
 const MAX_CHANGES: usize = 256;
@@ -17,6 +17,22 @@ pub struct Condition {
     pub role: Option<Role>,
     /// The processes to or from which its link is cut.
     pub cut_from: Vec<String>,
+}
+
+impl Condition {
+    fn change_from(&self, before: &Condition) -> Option<ClusterEventKind> {
+        if self.activity == before.activity {
+            let Some(Role::Leader(term)) = self.role else { return None };
+            return (self.role != before.role).then_some(ClusterEventKind::BecameLeader(term));
+        }
+        Some(match self.activity {
+            Activity::Running if before.activity == Activity::Suspended => ClusterEventKind::Resumed,
+            Activity::Running => ClusterEventKind::Restarted,
+            Activity::Suspended => ClusterEventKind::Paused,
+            Activity::Stopped => ClusterEventKind::Stopped,
+            Activity::Crashed => ClusterEventKind::Crashed,
+        })
+    }
 }
 
 /// The role of a process in Raft.
@@ -66,6 +82,20 @@ impl Sim {
         let latest =
             process.conditions.0.iter().rfind(|(event, time, _)| *event < at.event && *time < at.time);
         latest.map(|(.., condition)| condition.clone())
+    }
+
+    /// Returns the latest exit, restart, pause, resumption or election of a process, with the index of its event.
+    pub fn latest_change(&self, process: &str) -> Option<(u64, ClusterEvent)> {
+        let procs = self.0.procs.borrow();
+        // The first change is its creation.
+        let all = procs.iter().find(|p| &*p.name == process)?.conditions.0.iter().skip(1);
+        all.clone().zip(all.skip(1)).rev().find_map(|((.., before), (event, time, after))| {
+            let kind = after.change_from(before)?;
+            Some((
+                *event,
+                ClusterEvent { time: time.0, process: process.into(), kind, log_line: String::new() },
+            ))
+        })
     }
 
     pub(crate) fn change_condition(&self, process: ProcId, change: impl FnOnce(&mut Condition)) {
@@ -121,6 +151,28 @@ impl Process {
 mod tests {
     use super::*;
     use crate::Duration;
+
+    #[test]
+    fn the_latest_change_passes_over_links_and_other_roles() {
+        let sim = Sim::new(1);
+        let (m1, _) = (sim.process("m1"), sim.process("m2"));
+        let latest = || sim.latest_change("m1").map(|(_, change)| change.kind);
+        assert_eq!(latest(), None);
+        m1.record_role(Role::Leader(2));
+        sim.net().cut("m2", "m1");
+        assert_eq!(latest(), Some(ClusterEventKind::BecameLeader(2)));
+        m1.pause();
+        m1.resume();
+        assert_eq!(latest(), Some(ClusterEventKind::Resumed));
+        m1.stop();
+        assert_eq!(latest(), Some(ClusterEventKind::Stopped));
+        m1.restart();
+        m1.record_role(Role::Follower);
+        assert_eq!(latest(), Some(ClusterEventKind::Restarted));
+        m1.record_crash();
+        m1.crash();
+        assert_eq!(latest(), Some(ClusterEventKind::Crashed));
+    }
 
     #[test]
     fn a_past_condition_is_known_until_it_is_forgotten() {

@@ -1,6 +1,5 @@
 //! What the worker has reported about the running cluster.
 
-pub mod cluster_changes;
 pub mod terminals;
 
 use std::mem;
@@ -22,7 +21,6 @@ use protocol::{Command, Diagnostic, Event, Input, Mode, RunId, RunProgress, Term
 use crate::Ptr;
 use crate::components::lesson::course::{Course, CourseAction};
 use crate::components::notice::{Notices, Topic};
-use crate::session::cluster_changes::ClusterChanges;
 use crate::session::terminals::{EditRequest, Terminals};
 pub use crate::share::Share;
 use crate::teach::Teach;
@@ -180,8 +178,6 @@ pub struct Session {
     pub diagnostics: Ptr<Vec<Diagnostic>>,
     /// The notices above the view.
     pub notices: Notices,
-    /// The latest fault or election.
-    pub changes: ClusterChanges,
     /// Saving and sharing.
     pub persistence: Persistence,
     /// The lessons and the learner's progress.
@@ -487,9 +483,6 @@ impl Session {
             self.timeline.epoch += 1;
             self.turn = None;
             self.terminals.entered.clear();
-            if progress.event != self.progress.event {
-                self.changes.rewind();
-            }
         }
         self.progress = progress;
         self.timeline.newest = newest.max(progress.event);
@@ -663,7 +656,6 @@ impl Session {
             }
             SessionAction::Cluster(cluster) => {
                 s.cluster = cluster.unwrap_or_default();
-                s.changes.update(&self.cluster, &s.cluster, s.progress.now);
                 s.notices.cluster_changed(&self.cluster, &s.cluster);
             }
             SessionAction::Path(path) => s.path = path.unwrap_or_default(),

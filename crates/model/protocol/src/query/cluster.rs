@@ -14,6 +14,9 @@ pub struct Cluster {
     pub source: super::DataSource,
     /// Event index of the last leader election, or 0.
     pub elected: u64,
+    /// The latest change to one of the `processes`, with the index of its event. An election is left out once its
+    /// winner has stepped down.
+    pub latest_change: Option<(u64, trace::ClusterEvent)>,
     /// The members, the API servers and the controllers.
     pub processes: Vec<Process>,
     /// Empty if only etcd runs.

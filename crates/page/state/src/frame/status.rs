@@ -106,11 +106,14 @@ fn problem(t: T, cluster: &Cluster) -> Option<(Health, String)> {
 
 /// Describes a recent fault or election and an election in progress, and names the processes that are down.
 pub fn news(t: T, s: &Session) -> Option<String> {
-    let recent = s.changes.latest.as_ref().filter(|event| s.progress.now.saturating_sub(event.time) < RECENT);
+    // What happened while the cluster was starting is no news.
+    let recent = s.cluster.latest_change.as_ref().filter(|(event, change)| {
+        *event >= s.timeline.first && s.progress.now.saturating_sub(change.time) < RECENT
+    });
     let election = i18n::raft::election(t, s.network());
     let down = i18n::availability::several_down(t, &s.cluster.processes);
     let parts: Vec<_> = recent
-        .map(|event| cluster_events::sentence(t, event))
+        .map(|(_, change)| cluster_events::sentence(t, change))
         .into_iter()
         .chain(election)
         .chain(down)
@@ -160,6 +163,20 @@ mod tests {
         ] {
             assert_eq!(status(T::default(), &session(mode, works, reason, down)), (health, text.into()));
         }
+    }
+
+    #[test]
+    fn a_change_is_news_for_ten_seconds_unless_it_was_part_of_the_start() {
+        let news_at = |event, seconds: u64| {
+            let mut s = session(RUNNING, Works::Yes, QUORUM, &[]);
+            let kind = trace::ClusterEventKind::Restarted;
+            let change = trace::ClusterEvent { time: 0, process: "m1".into(), kind, log_line: String::new() };
+            s.cluster = Ptr::new(Cluster { latest_change: Some((event, change)), ..(*s.cluster).clone() });
+            (s.timeline.first, s.progress.now) = (100, seconds * 1_000_000_000);
+            news(T::default(), &s)
+        };
+        assert_eq!(news_at(100, 9).as_deref(), Some("m1 has restarted"));
+        assert_eq!([news_at(100, 10), news_at(99, 0)], [None, None]);
     }
 
     #[test]

@@ -74,19 +74,6 @@ fn a_cluster_is_rewound_before_its_newest_event() {
 }
 
 #[test]
-fn a_change_across_a_rewind_is_not_reported() {
-    let cluster = |alive| {
-        let processes = vec![Process { name: "m1".into(), alive, ..Process::default() }];
-        SessionAction::Cluster(Some(Ptr::new(Cluster { processes, ..Cluster::default() })))
-    };
-    let is_reported = |event| {
-        let rewound = running().reduce(cluster(true)).reduce(response(Cause::Rewound, event, vec![]));
-        rewound.reduce(cluster(false)).changes.latest.is_some()
-    };
-    assert_eq!([9, 5].map(is_reported), [true, false]);
-}
-
-#[test]
 fn a_terminal_is_busy_until_its_prompt() {
     let busy = Event::Busy { term: 2, command: "sleep 1".into() };
     let session = running().reduce(response(Cause::Update, 9, vec![busy]));

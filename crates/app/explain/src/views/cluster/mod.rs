@@ -12,6 +12,7 @@ use protocol::query::{
     Cluster, Link, Member, Outage, OutageCause, Process, ProcessState, RaftRole, Setting, Standing, Startup,
 };
 use raft::StateRole;
+use trace::{ClusterEvent, ClusterEventKind, Shutdown};
 
 fn row(process: &sim::Process, ready: bool) -> Process {
     let state = match (process.alive(), process.paused()) {
@@ -114,6 +115,20 @@ fn cluster_id_mismatch(world: &World) -> Option<Outage> {
     })
 }
 
+fn latest_change(sim: &sim::Sim, cluster: &Cluster) -> Option<(u64, ClusterEvent)> {
+    // The exit of a leader that has handed over is less important than who took over.
+    let has_handed_over = |name: &str| {
+        let member = cluster.members.iter().find(|m| m.name == name);
+        member.is_some_and(|m| matches!(m.shutdown, Some(Shutdown::Finished { successor: Some(_) })))
+    };
+    let processes = cluster.processes.iter().filter(|process| !has_handed_over(&process.name));
+    let changes = processes.filter_map(|process| sim.latest_change(&process.name));
+    changes.max_by_key(|(event, _)| *event).filter(|(_, change)| {
+        !matches!(change.kind, ClusterEventKind::BecameLeader(_))
+            || cluster.leader().is_some_and(|leader| leader.name == change.process)
+    })
+}
+
 /// Describes the cluster.
 pub fn cluster(world: &World, selected: Option<&ApiServerSupervisor>, stopped: &StoppedMembers) -> Cluster {
     let (sim, roster) = (world.sim(), world.roster());
@@ -137,6 +152,7 @@ pub fn cluster(world: &World, selected: Option<&ApiServerSupervisor>, stopped: &
         let all = controllers.names().into_iter().filter_map(|n| controllers.process(&n));
         out.processes.extend(all.map(|p| row(&p, true)));
     }
+    out.latest_change = latest_change(sim, &out);
     out.encryption = selected.and_then(|server| server.with_server(writing_providers)).unwrap_or_default();
     for pod in world.static_pods() {
         for setting in pod.not_modelled() {

@@ -47,6 +47,8 @@ fn a_stopped_leader_waits_for_the_api_servers_watches_and_then_hands_over() {
     let after = cluster(page);
     let successor = after.leader().unwrap();
     assert_eq!(successor.term, leader.term + 1);
+    let news = i18n::cluster_events::sentence(T::default(), &after.latest_change.as_ref().unwrap().1);
+    assert_eq!(news, format!("{} is the leader of term {}", successor.name, successor.term));
     assert!(
         headline(page).ends_with(&format!("{name} handed over to {} before it stopped.", successor.name))
     );

@@ -1,7 +1,7 @@
 //! What the footer says beside its buttons: where stepping is, and what happened there.
 
 use crate::frame::transport;
-use crate::session::{Session, cluster_changes};
+use crate::session::Session;
 use crate::stepper::Screen;
 use crate::view::View;
 use i18n::{T, cluster_events, explain, msg, raft_messages, say};
@@ -30,9 +30,10 @@ pub fn position(t: T, s: &Session, v: &View) -> Option<Position> {
         false => step(t, s, v),
     };
     if s.is_rewound() {
-        let election = cluster_changes::leadership(&s.cluster, s.progress.now)
-            .filter(|_| s.election() == Some(s.progress.event));
-        return election.and_then(|event| named(String::new(), cluster_events::sentence(t, &event))).or(step);
+        let election = s.cluster.latest_change.as_ref().filter(|_| s.election() == Some(s.progress.event));
+        return election
+            .and_then(|(_, change)| named(String::new(), cluster_events::sentence(t, change)))
+            .or(step);
     }
     // The Raft view has a bar for this.
     if let Some((label, text)) = v.raft_scenario().filter(|_| !in_raft).and_then(|now| now.describe(t)) {
