@@ -184,8 +184,9 @@ impl LessonSession {
             for (command, _) in
                 context.commands_from(core::mem::replace(&mut self.reported, context.command_count()))
             {
-                let (term, status) = (command.terminal, command.status.unwrap_or_default());
-                events.push(Event::Ended { term, status, requests: context.sent_by(command).to_vec() });
+                let (status, requests) =
+                    (command.status.unwrap_or_default(), context.sent_by(command).to_vec());
+                events.push(Event::Ended { id: command.id, status, unread: command.unread, requests });
             }
         }
         events.append(&mut self.events);

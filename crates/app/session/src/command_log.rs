@@ -19,6 +19,8 @@ pub struct CommandRecord {
     pub output: Vec<u8>,
     /// Its exit status; `None` while it runs.
     pub status: Option<i32>,
+    /// The number of bytes that were typed while it ran, and that it has left to the shell.
+    pub unread: usize,
 }
 
 /// The running commands, and the finished ones that have not been taken yet.
@@ -50,7 +52,7 @@ impl CommandLog {
                 let take = d.len().min(MAX_OUTPUT.saturating_sub(record.output.len()));
                 record.output.extend_from_slice(&d[..take]);
             }
-            SessionEvent::Ended(status) => record.status = Some(*status),
+            SessionEvent::Ended(status, unread) => (record.status, record.unread) = (Some(*status), *unread),
             _ => {}
         }
     }

@@ -47,12 +47,13 @@ impl Terminals {
                 incomplete.borrow_mut().insert(term, more);
             }
             outbox.push(match event {
-                SessionEvent::Ended(_) => return,
+                SessionEvent::Ended(..) => return,
+                SessionEvent::Stdin(text) => Event::Stdin { term, text },
                 SessionEvent::Output(data) => Event::Term { term, data: data.to_vec() },
                 SessionEvent::Prompt { prompt, more } => Event::Prompt { term, prompt, more },
                 SessionEvent::Busy(text, command) => {
-                    newest.replace(Some(command));
-                    Event::Busy { term, command: text }
+                    newest.replace(Some(command.clone()));
+                    Event::Busy { term, command: text, id: command.id }
                 }
                 SessionEvent::Exit(_) => Event::Prompt { term, prompt: "~ $ ".to_owned(), more: false },
             });

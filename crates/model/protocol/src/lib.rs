@@ -116,8 +116,10 @@ pub enum Event {
     Term { term: TermId, data: Vec<u8> },
     /// The shell is waiting for a line. `more` is set if it continues an incomplete command.
     Prompt { term: TermId, prompt: String, more: bool },
-    /// A command has started. Further lines go to its standard input.
-    Busy { term: TermId, command: String },
+    /// The command with this `id` has started. Further lines go to its standard input.
+    Busy { term: TermId, command: String, id: u64 },
+    /// The command that runs in a terminal has been given this line, which ends with a line feed.
+    Stdin { term: TermId, text: String },
     /// Clears a terminal's screen.
     Clear { term: TermId },
     /// The commands running in a terminal have changed. The foreground command is listed first.
@@ -139,7 +141,8 @@ pub enum Event {
     /// The response to a [`lesson::LessonAction::Select`].
     Selected(lesson::Selected),
     /// A command has ended in a lesson's cluster with this exit status. `requests` are its writes, or else its reads.
-    Ended { term: TermId, status: i32, requests: Vec<lesson::SentRequest> },
+    /// It has left the last `unread` bytes of its [`Event::Stdin`] to the shell.
+    Ended { id: u64, status: i32, unread: usize, requests: Vec<lesson::SentRequest> },
     /// The cluster was saved with earlier releases of Kubernetes or etcd, and this has been changed to open it.
     Upgraded(Vec<Replacement>),
     /// The cluster has started on a copy of a backup.

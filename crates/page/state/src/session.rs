@@ -504,7 +504,7 @@ impl Session {
                 self.terminals.running.remove(&term);
                 self.terminals.entered.remove(&term);
             }
-            Event::Busy { term, command } => {
+            Event::Busy { term, command, .. } => {
                 if replayed_at.is_none() {
                     self.following.linked = None;
                     self.scenario.iter_mut().for_each(|scenario| scenario.evidence = None);
@@ -539,6 +539,7 @@ impl Session {
             Event::QueryResult { .. }
             | Event::Term { .. }
             | Event::Selected(_)
+            | Event::Stdin { .. }
             | Event::Ended { .. }
             | Event::Clear { .. }
             | Event::Echo { .. }

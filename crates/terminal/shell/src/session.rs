@@ -23,8 +23,10 @@ pub enum SessionEvent {
     },
     /// A command with this text began.
     Busy(String, Rc<Command>),
-    /// The command exited with this status.
-    Ended(i32),
+    /// This line, with its line feed, was passed to the running command.
+    Stdin(String),
+    /// The command exited with this status. It left this many bytes of its input unread, which the shell now reads.
+    Ended(i32, usize),
     /// The shell exited.
     Exit(i32),
 }
@@ -112,11 +114,11 @@ impl Session {
         self.last_command.borrow().clone()
     }
 
-    fn end_command(&self, status: i32) {
+    fn end_command(&self, status: i32, unread: usize) {
         self.shell.state().status = status;
         self.busy.set(false);
         self.last_command().into_iter().for_each(|command| command.end.set(Some(self.process.sim().now())));
-        (self.emit)(SessionEvent::Ended(status));
+        (self.emit)(SessionEvent::Ended(status, unread));
     }
 
     /// Emits a prompt.
@@ -136,6 +138,7 @@ impl Session {
     pub fn line(self: &Rc<Self>, line: &str) {
         if self.busy() {
             let text = format!("{line}\n");
+            (self.emit)(SessionEvent::Stdin(text.clone()));
             match self.running.borrow().as_ref().map(|r| r.1.clone()) {
                 Some(stdin) => drop(self.process.spawn(async move {
                     let _ = stdin.write(text).await; // the command may have stopped reading
@@ -197,7 +200,7 @@ impl Session {
             // Input that the command did not read becomes the next commands.
             let unread = io.stdin.read_all().await;
             let ahead = String::from_utf8_lossy(&unread).into_owned() + &me.ahead.take();
-            me.end_command(status);
+            me.end_command(status, ahead.len());
             if exited {
                 (me.emit)(SessionEvent::Exit(status));
                 return;
@@ -227,7 +230,7 @@ impl Session {
         (self.emit)(SessionEvent::Output(Bytes::from_static(b"^C\n")));
         if let Some((task, ..)) = running {
             task.abort();
-            self.end_command(130);
+            self.end_command(130, 0);
         }
         self.prompt();
     }

@@ -11,7 +11,8 @@ use page_state::teach::open_view::OpenView;
 use page_state::teach::recording::Recording;
 use page_state::view::{KeysAction, View, ViewAction};
 use protocol::slides::Script;
-use protocol::{Command, Fault, ViewKind};
+use protocol::worker::Cause;
+use protocol::{Command, Fault, Input, ViewKind};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -94,7 +95,7 @@ impl Editor {
     pub fn record_with(&mut self, part: Part, moves: &[Move], after: impl Fn(usize, &mut Recording)) {
         let ((steps, with_actions), mut recording) = (part.start(), Recording::default());
         let mut preview = Player::solved_to(&self.text(), steps, with_actions).unwrap().engine;
-        recording.deliver(&preview.progress(), &preview.take_events());
+        recording.deliver(Cause::Started, &preview.progress(), &preview.take_events());
         for (index, script) in moves.iter().enumerate() {
             for input in script.inputs(preview.session()).unwrap() {
                 recording.input(&input);
@@ -103,7 +104,7 @@ impl Editor {
             let start = preview.progress().now;
             for time in (start..=start + LOOK).step_by(UPDATE as usize) {
                 let progress = preview.run(u64::MAX, time, true);
-                recording.deliver(&progress, &preview.take_events());
+                recording.deliver(Cause::Update, &progress, &preview.take_events());
             }
             after(index, &mut recording);
         }
@@ -354,4 +355,21 @@ fn a_demonstration_has_a_step_for_each_command_fault_and_look_and_can_be_present
             "Look at the Changes view."
         ]
     );
+}
+
+#[test]
+fn a_recorded_command_has_the_lines_that_it_read_and_no_others() {
+    let mut preview = Player::solved_to(&Editor::new(false).text(), 0, false).unwrap().engine;
+    let mut recording = Recording::default();
+    preview.handle(Command::Input(Input::TermOpen { term: 1, cols: 80, rows: 24 }));
+    // All of it is typed at once. `read` takes the first `ls`, although that looks like the command after it.
+    for line in ["", "cat <<EOF", "a", "EOF", "read x", "ls", "ls", "cat", "b"] {
+        let input = Input::TermLine { term: 1, line: line.into() };
+        recording.input(&input);
+        preview.handle(Command::Input(input));
+    }
+    let progress = preview.run(u64::MAX, preview.progress().now + UPDATE, true);
+    recording.deliver(Cause::Update, &progress, &preview.take_events());
+    let moves = r#"["cat <<EOF\na\nEOF","read x\nls","ls",{"terminal":1,"line":"cat\nb","wait":false},{"sleep":"2s"}]"#;
+    assert_eq!(serde_json::to_string(&recording.moves()).unwrap(), moves);
 }

@@ -108,7 +108,8 @@ impl<'a> Prompt<'a> {
             match event {
                 SessionEvent::Output(data) => self.write(&data),
                 SessionEvent::Busy(command, _) => self.command = command,
-                SessionEvent::Ended(status) => {
+                SessionEvent::Stdin(_) => {}
+                SessionEvent::Ended(status, _) => {
                     self.status = status;
                     self.end_line();
                     self.hints.report(&self.command);

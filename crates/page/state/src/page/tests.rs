@@ -70,7 +70,7 @@ fn encoded(Response { cause, progress, newest, replayed_at, start, events }: Res
 }
 
 fn busy(term: u32) -> Event {
-    Event::Busy { term, command: "kubectl edit cm a".into() }
+    Event::Busy { term, command: "kubectl edit cm a".into(), id: 1 }
 }
 
 impl Page {

@@ -67,7 +67,7 @@ impl Page {
         if !events.is_empty() {
             self.terminals(TerminalEffect::Output(sequence, events.clone()));
         }
-        self.record(|recording| recording.deliver(&progress, &events));
+        self.record(|recording| recording.deliver(cause, &progress, &events));
         let response = session::Response { cause, progress, newest, replayed_at, start, events };
         self.change_session(SessionAction::Response(response));
         // The results follow, because a cluster's first response resets the session.

@@ -75,7 +75,7 @@ fn a_cluster_is_rewound_before_its_newest_event() {
 
 #[test]
 fn a_terminal_is_busy_until_its_prompt() {
-    let busy = Event::Busy { term: 2, command: "sleep 1".into() };
+    let busy = Event::Busy { term: 2, command: "sleep 1".into(), id: 1 };
     let session = running().reduce(response(Cause::Update, 9, vec![busy]));
     assert_eq!((session.busy(2), session.pending_command()), (true, Some((2, "sleep 1"))));
     let prompt = Event::Prompt { term: 2, prompt: "~ $ ".into(), more: false };

@@ -1,8 +1,9 @@
-//! Records the inputs that the page sends as the moves, actions or steps of an exercise.
-//! See `docs/reference/LESSONS.md`.
+//! Records what a teacher does as the moves, actions or steps of an exercise. The engine reports the commands, because
+//! only its shell knows which lines belong to each. See `docs/reference/LESSONS.md`.
 
 use i18n::{Msg, T, msg, say, terms};
 use protocol::lesson::{Selected, Selection, SelectionKind, SentRequest};
+use protocol::worker::Cause;
 use protocol::{Event, Fault, Input, RunProgress, TermId};
 
 use super::open_view::OpenView;
@@ -19,25 +20,16 @@ fn is_same_link_fault(a: &Move, b: &Move) -> bool {
     matches!((a, b), (Move::Link { fault: a, .. }, Move::Link { fault: b, .. }) if a == b)
 }
 
-/// How far a recorded command has got.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum CommandState {
-    /// The shell waits for more of it, as for the end of a here-document.
-    Entered,
-    Running,
-    Ended,
-}
-
 /// A recorded command.
 #[derive(Clone, Debug, PartialEq)]
 struct Command {
+    id: u64,
     term: TermId,
     /// Its text, followed by the lines of its input.
     line: String,
-    state: CommandState,
     /// Whether it ended before anything else was done.
     is_waited: bool,
-    /// Its exit status and its requests, once the engine has reported them.
+    /// Its exit status and its requests, once it has ended.
     outcome: Option<(i32, Vec<SentRequest>)>,
 }
 
@@ -116,6 +108,8 @@ impl Item {
 pub struct Recording {
     items: Vec<Item>,
     now: RunProgress,
+    /// Whether an input has been sent since the cluster started or was rewound. Until then, its commands are replayed.
+    is_live: bool,
     /// The view that is open.
     pub stage: OpenView,
     /// The number of inputs that no move can express, such as the result of `kubectl edit`.
@@ -146,13 +140,9 @@ impl Recording {
         self.items.truncate(last.unwrap_or(0));
     }
 
-    fn push_command(&mut self, term: TermId, line: String, state: CommandState) {
-        self.push(ItemKind::Command(Command { term, line, state, is_waited: false, outcome: None }), 0);
-    }
-
-    /// Returns the commands of a terminal, oldest first.
-    fn commands(&mut self, term: TermId) -> impl DoubleEndedIterator<Item = &mut Command> {
-        self.items.iter_mut().filter_map(move |item| match &mut item.kind {
+    /// Returns the latest command of a terminal.
+    fn command_in(&mut self, term: TermId) -> Option<&mut Command> {
+        self.items.iter_mut().rev().find_map(|item| match &mut item.kind {
             ItemKind::Command(command) if command.term == term => Some(command),
             _ => None,
         })
@@ -165,21 +155,12 @@ impl Recording {
         }
         // An input after a rewind abandons what was done later.
         self.items.retain(|item| item.event <= self.now.event);
+        self.is_live = true;
         let process = |fault, member| Move::Process { fault, member };
         let next = match input.clone() {
-            Input::TermLine { term, line } => {
-                let last = self.commands(term).next_back();
-                return match last.filter(|command| command.state != CommandState::Ended) {
-                    Some(command) => command.line += &format!("\n{line}"),
-                    None => self.push_command(term, line, CommandState::Entered),
-                };
-            }
+            Input::TermLine { .. } => return,
             Input::TermInterrupt { term } | Input::TermClose { term } => {
-                if self
-                    .commands(term)
-                    .next_back()
-                    .is_some_and(|command| command.state != CommandState::Running)
-                {
+                if self.command_in(term).is_some_and(|command| command.outcome.is_some()) {
                     return;
                 }
                 Move::Interrupt { interrupt: term }
@@ -229,7 +210,8 @@ impl Recording {
     }
 
     /// Notes a response of the engine: selections, the start and the end of commands, and the cluster's reaction.
-    pub fn deliver(&mut self, progress: &RunProgress, events: &[Event]) {
+    pub fn deliver(&mut self, cause: Cause, progress: &RunProgress, events: &[Event]) {
+        self.is_live &= cause == Cause::Update;
         (self.now.event, self.now.now) = (progress.event, progress.now);
         events.iter().for_each(|event| self.handle(event));
         let is_new = std::mem::replace(&mut self.now.revision, progress.revision) != progress.revision;
@@ -255,43 +237,36 @@ impl Recording {
                 self.items.pop_if(|last| matches!(last.kind, ItemKind::Selection(_)));
                 self.push(ItemKind::Selection(selected.clone()), 0);
             }
-            Event::Busy { term, command: text } => {
-                let Some(command) = self.commands(*term).next_back() else { return };
-                if command.state == CommandState::Entered {
-                    command.state = CommandState::Running;
-                } else if let Some(at) = command.line.find(&format!("\n{text}")) {
-                    // It was typed ahead, and was not the input of the command before it.
-                    let rest = command.line.split_off(at)[1..].to_owned();
-                    self.end_command(*term);
-                    self.push_command(*term, rest, CommandState::Running);
-                }
+            &Event::Busy { term, ref command, id } if self.is_live => {
+                let command = Command { id, term, line: command.clone(), is_waited: false, outcome: None };
+                self.push(ItemKind::Command(command), 0);
             }
-            Event::Prompt { term, more: false, .. } => self.end_command(*term),
-            Event::Ended { term, status, requests } => {
-                if let Some(command) = self.commands(*term).find(|command| command.outcome.is_none()) {
-                    command.outcome = Some((*status, requests.clone()));
-                }
+            Event::Stdin { term, text } if self.is_live => match self.command_in(*term) {
+                Some(command) => command.line += &format!("\n{}", text.trim_end_matches('\n')),
+                None => self.skipped += 1,
+            },
+            Event::Ended { id, status, unread, requests } => {
+                self.end_command(*id, *unread, (*status, requests.clone()));
             }
             _ => {}
         }
     }
 
-    /// Notes that a terminal's last command has ended. One that never began, such as an empty line, is dropped.
-    fn end_command(&mut self, term: TermId) {
-        let is_open = |item: &Item| match &item.kind {
-            ItemKind::Command(command) => command.term == term && command.state != CommandState::Ended,
-            _ => false,
+    fn end_command(&mut self, id: u64, unread: usize, outcome: (i32, Vec<SentRequest>)) {
+        let is_open =
+            |item: &Item| matches!(&item.kind, ItemKind::Command(c) if c.id == id && c.outcome.is_none());
+        let Some([Item { kind: ItemKind::Command(command), ended, .. }, later @ ..]) =
+            self.items.iter().rposition(is_open).map(|index| &mut self.items[index..])
+        else {
+            return;
         };
-        let Some(index) = self.items.iter().rposition(is_open) else { return };
-        let is_last = self.items[index + 1..].iter().all(|item| !item.kind.is_input());
-        match &mut self.items[index] {
-            Item { kind: ItemKind::Command(command), ended, .. }
-                if command.state == CommandState::Running =>
-            {
-                (command.state, command.is_waited, *ended) = (CommandState::Ended, is_last, self.now.now);
-            }
-            _ => drop(self.items.remove(index)),
-        }
+        // A command that was typed ahead can be reported first, but has waited for this one.
+        command.is_waited = later.iter().all(|item| match &item.kind {
+            ItemKind::Command(next) => next.term == command.term,
+            kind => !kind.is_input(),
+        });
+        command.line.truncate(command.line.floor_char_boundary(command.line.len().saturating_sub(unread)));
+        (command.outcome, *ended) = (Some(outcome), self.now.now);
     }
 
     /// Returns the recording as moves.
@@ -373,22 +348,18 @@ fn task(kind: SelectionKind) -> Msg {
 mod tests {
     use super::*;
 
-    fn prompt(term: TermId, more: bool) -> Event {
-        Event::Prompt { term, prompt: String::new(), more }
+    fn busy(term: TermId, id: u64, command: &str) -> Event {
+        Event::Busy { term, command: command.into(), id }
     }
 
-    fn busy(term: TermId, command: &str) -> Event {
-        Event::Busy { term, command: command.into() }
-    }
-
-    fn ended(status: i32, requests: &[SentRequest]) -> Event {
-        Event::Ended { term: 1, status, requests: requests.to_vec() }
+    fn ended(id: u64, status: i32, requests: &[SentRequest]) -> Event {
+        Event::Ended { id, status, unread: 0, requests: requests.to_vec() }
     }
 
     /// Enters a line, and delivers the events that follow it.
     fn enter(recording: &mut Recording, term: TermId, line: &str, events: &[Event]) {
         recording.input(&Input::TermLine { term, line: line.into() });
-        recording.deliver(&RunProgress::default(), events);
+        recording.deliver(Cause::Update, &recording.now.clone(), events);
     }
 
     fn sleep(time: &str) -> Move {
@@ -396,21 +367,11 @@ mod tests {
     }
 
     #[test]
-    fn a_here_document_is_one_move_and_a_line_that_was_typed_ahead_is_another() {
-        let (mut recording, text) = (Recording::default(), "cat <<EOF\na\nEOF");
-        enter(&mut recording, 1, "", &[prompt(1, false)]);
-        ["cat <<EOF", "a"].into_iter().for_each(|line| enter(&mut recording, 1, line, &[prompt(1, true)]));
-        enter(&mut recording, 1, "EOF", &[busy(1, text)]);
-        enter(&mut recording, 1, "ls", &[prompt(1, false), busy(1, "ls"), prompt(1, false)]);
-        assert_eq!(recording.moves(), [text, "ls"].map(|line| Move::Command(line.into())));
-    }
-
-    #[test]
     fn a_command_that_is_still_running_is_not_waited_for() {
         let (mut recording, line) = (Recording::default(), "kubectl get pods -w");
-        enter(&mut recording, 2, line, &[busy(2, line)]);
+        enter(&mut recording, 2, line, &[busy(2, 1, line)]);
         recording.input(&Input::TermInterrupt { term: 2 });
-        recording.deliver(&RunProgress::default(), &[prompt(2, false)]);
+        recording.deliver(Cause::Update, &RunProgress::default(), &[ended(1, 130, &[])]);
         recording.input(&Input::TermInterrupt { term: 2 });
         recording.input(&Input::Edited { effect: 1, text: None });
         let watch = Move::Line { terminal: 2, line: line.into(), wait: false };
@@ -421,9 +382,10 @@ mod tests {
     #[test]
     fn a_pause_lasts_until_the_last_write_that_follows_a_command() {
         let mut recording = Recording::default();
-        enter(&mut recording, 1, "a", &[busy(1, "a"), prompt(1, false), ended(0, &[])]);
+        enter(&mut recording, 1, "a", &[busy(1, 1, "a"), ended(1, 0, &[])]);
         for (seconds, revision) in [(2, 5), (4, 5), (300, 6)] {
             recording.deliver(
+                Cause::Update,
                 &RunProgress { now: seconds * 1_000_000_000, revision, ..RunProgress::default() },
                 &[],
             );
@@ -435,8 +397,9 @@ mod tests {
     fn what_is_undone_or_abandoned_after_a_rewind_is_forgotten() {
         let mut recording = Recording::default();
         for (event, line) in [(10, "a"), (20, "b"), (30, "c"), (15, "d"), (40, "e")] {
-            recording.deliver(&RunProgress { event, ..RunProgress::default() }, &[]);
-            enter(&mut recording, 1, line, &[busy(1, line), prompt(1, false)]);
+            let replayed = [busy(1, 1, "set-up"), ended(1, 0, &[])];
+            recording.deliver(Cause::Rewound, &RunProgress { event, ..RunProgress::default() }, &replayed);
+            enter(&mut recording, 1, line, &[busy(1, event, line), ended(event, 0, &[])]);
         }
         recording.undo_action();
         assert_eq!(recording.moves(), ["a", "d"].map(|line| Move::Command(line.into())));
@@ -447,13 +410,13 @@ mod tests {
         let (mut recording, line) = (Recording::default(), "post {a} ${b}");
         let [verb, target, body, status] = ["POST", "/a", "", "422"].map(String::from);
         let requests = vec![SentRequest { verb, target, body, status }];
-        enter(&mut recording, 1, line, &[busy(1, line), prompt(1, false), ended(1, &requests)]);
+        enter(&mut recording, 1, line, &[busy(1, 1, line), ended(1, 1, &requests)]);
         let select = |name: &str| Event::Selected(Selection::Member(name.into()).into());
-        recording.deliver(&RunProgress::default(), &[select("m1")]);
+        recording.deliver(Cause::Update, &RunProgress::default(), &[select("m1")]);
         for to in ["m2", "m3"] {
             recording.input(&Input::Fault(Fault::Cut { from: "m1".into(), to: to.into(), both: true }));
         }
-        recording.deliver(&RunProgress::default(), &["m1", "m2"].map(select));
+        recording.deliver(Cause::Update, &RunProgress::default(), &["m1", "m2"].map(select));
         let cut = |to: &str| Move::Link { fault: "cut", from: "m1".into(), to: to.into(), both: true };
         let (run, (terminal, background, pause)) =
             (r#"post {string("{")}a} ${b}"#.into(), Default::default());
