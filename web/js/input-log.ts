@@ -43,7 +43,7 @@ export function encodeLog(past: Run[], inputs: LoggedInput[]): Uint8Array {
   return out;
 }
 
-// Decodes the response to `Op::Open` (crates/model/protocol/src/host.rs).
+// Decodes the response to `Op::Open` (crates/model/protocol/src/host/mod.rs).
 export function decodeLog(data: Uint8Array): { boot: Bytes; runs: Run[] } {
   const view = new DataView(data.buffer, data.byteOffset);
   const boot = data.slice(4, 4 + view.getUint32(0, true));

@@ -12,7 +12,7 @@ mod retime;
 use crate::input_log::{self, LoggedInput};
 use crate::session::Session;
 use protocol::host::Boot;
-use protocol::json::{LinkRequest, Moment, OpenedLink};
+use protocol::host::json::{LinkRequest, Moment, OpenedLink};
 use protocol::view::Focus;
 use protocol::{Config, REPLAY_VERSION};
 use retime::RequestName;

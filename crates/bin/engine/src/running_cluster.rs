@@ -3,7 +3,7 @@
 use lesson::LessonSession;
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
-use protocol::json::LinkRequest;
+use protocol::host::json::LinkRequest;
 use protocol::{Command, Event, RunProgress};
 use session::{Session, share_link};
 

@@ -8,13 +8,14 @@ use bolt::format::{PAGE_HEADER, PAGE_SIZE, checksum};
 use bytes::Bytes;
 use etcd_server::restore::RestoreTarget;
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
+use protocol::backup::Baseline;
 use protocol::query::storage::PageRef;
 use protocol::query::versions::Folder;
 use protocol::query::{
     CensusQuery, DeletedKeysQuery, DifferencesQuery, KeyQuery, KeysQuery, PageQuery, Source, SubscriptionId,
     ValueQuery, VersionsQuery,
 };
-use protocol::snapshot::{Baseline, Chosen, Marks, Reply, Request, Step};
+use protocol::snapshot::{Chosen, Marks, Reply, Request, Step};
 use session::{Session, SnapshotSession};
 use std::io::Read;
 use wire::mvccpb::KeyValue;

@@ -53,7 +53,7 @@ pub fn run_link(data: &[u8]) {
         |runs: &[share_link::Run]| runs.iter().flat_map(|run| run.inputs.clone()).collect::<Vec<_>>();
     let opened = inputs(&link.runs);
     let focus = protocol::encode(&protocol::view::Focus::default());
-    let request = protocol::json::LinkRequest { focus, moments: Vec::new() };
+    let request = protocol::host::json::LinkRequest { focus, moments: Vec::new() };
     let shared =
         share_link::encode(&session, request, &share_link::log(link.runs)).expect("the log is valid");
     let reopened = inputs(&share_link::ShareLink::parse(&shared).expect("the link is valid").runs);

@@ -12,6 +12,12 @@ pub type TermId = u32;
 /// Identifies a request and the work it caused.
 pub type TraceId = u64;
 
+/// Identifies one run of a client, such as kubectl.
+pub type RunId = u64;
+
+/// Identifies one execution of a stage.
+pub type SpanId = u64;
+
 /// A user action that changes the cluster.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

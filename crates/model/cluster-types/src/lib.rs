@@ -15,7 +15,7 @@ pub mod status;
 
 pub use config::{Config, MAX_APISERVERS, MAX_MEMBERS, MAX_NODES, Profile, Topology};
 pub use fault::Fault;
-pub use input::{Input, Tamper, TermId, TraceId, WorkloadAction};
+pub use input::{Input, RunId, SpanId, Tamper, TermId, TraceId, WorkloadAction};
 
 /// Identifies the behaviour of the simulation. Inputs replay exactly only under the version that recorded them.
 ///

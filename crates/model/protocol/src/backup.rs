@@ -373,3 +373,57 @@ pub enum Gap {
     /// This APIService leads to another server.
     Aggregated { name: String },
 }
+
+/// What the open file is compared with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Baseline {
+    /// One of its own revisions.
+    Revision(i64),
+    /// The second file. The page counts those, so that the query changes with the file.
+    File(u32),
+}
+
+/// The result of a comparison, with as many changes as a page can show.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Differences {
+    pub summary: ComparisonSummary,
+    /// Whether the [`Baseline`] is the earlier state.
+    pub is_baseline_earlier: bool,
+    /// Those with deletions come first.
+    pub groups: Vec<ChangeGroup>,
+}
+
+/// The changes in one namespace.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangeGroup {
+    /// Empty for cluster-scoped objects.
+    pub namespace: String,
+    pub totals: Totals,
+    /// The lowest and the highest revision of a change, if all are known.
+    pub revisions: Option<[i64; 2]>,
+    /// The first changes, deletions first.
+    pub changes: Vec<Change>,
+}
+
+/// The deleted keys that contain a text.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeletedKeys {
+    pub count: u64,
+    /// The first ones.
+    pub keys: Vec<DeletedKey>,
+    /// If the text is the name of a namespace: the numbers of its live and its deleted keys, including its own. An
+    /// export then has only those.
+    pub namespace: Option<[u64; 2]>,
+    /// The deletions before this revision are unknown; 0 if all are known.
+    pub compacted: i64,
+}
+
+/// One of the [`DeletedKeys`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeletedKey {
+    pub key: Vec<u8>,
+    /// The revision of its deletion.
+    pub deleted: i64,
+    /// The revision of its last value, unless that has been compacted.
+    pub last_value: Option<i64>,
+}

@@ -19,9 +19,10 @@ pub mod storage;
 pub mod versions;
 pub mod watch_cache;
 
+pub use crate::form::{Form, Origin};
 pub use bytes::{
-    Change, DecodeStage, DecryptHint, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role,
-    Step, StorageSupport, StoredRow, TamperEffect, Value,
+    Change, DecodeStage, DecryptHint, Encoding, Field, Layer, Mark, Part, Placement, Role, Step,
+    StorageSupport, StoredRow, TamperEffect, Value,
 };
 pub use cluster::{
     ApiServer, Cluster, Entry, Link, Member, Outage, Process, ProcessState, Program, Setting, Startup, quorum,
@@ -40,9 +41,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::backup;
 use crate::explanation::{Comparison, changes, command, merge};
-use crate::lesson::{Lang, Lesson};
+use crate::lesson::{Lang, Lesson, MetricsTab};
 use crate::scenario::{Position, Turn};
-use crate::{RunId, SpanId, TermId, TraceId, snapshot};
+use crate::{RunId, SpanId, TermId, TraceId};
 
 /// Identifies a subscription. Assigned by the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -146,7 +147,7 @@ queries! {
         columns: u16,
     }) -> versions::Versions;
     /// Metrics over virtual time.
-    Metrics(MetricsQuery { tab: metrics::MetricsTab, range: metrics::TimeRange }) -> metrics::Metrics;
+    Metrics(MetricsQuery { tab: MetricsTab, range: metrics::TimeRange }) -> metrics::Metrics;
     /// The files under a directory, sorted by path.
     Files(FilesQuery { dir: String }) -> Vec<FileEntry>;
     /// The contents of a file. If it cannot be read, the reason is its path.
@@ -171,9 +172,9 @@ queries! {
     /// How the values of the open file are stored. Only a file has this and the next.
     Census(CensusQuery {}) -> backup::Census;
     /// The objects that differ between the open file and a baseline. It is not found if that cannot be read.
-    Differences(DifferencesQuery { baseline: snapshot::Baseline, shows_secrets: bool }) -> snapshot::Differences;
+    Differences(DifferencesQuery { baseline: backup::Baseline, shows_secrets: bool }) -> backup::Differences;
     /// The keys that contain `search`, and were deleted by a revision, by default the latest.
-    DeletedKeys(DeletedKeysQuery { search: String, at: Option<i64> }) -> snapshot::DeletedKeys;
+    DeletedKeys(DeletedKeysQuery { search: String, at: Option<i64> }) -> backup::DeletedKeys;
     /// The object that a revision wrote or deleted, ready to be applied again.
     OldObject(OldObjectQuery { key: Vec<u8>, revision: i64 }) -> Result<backup::OldObject, backup::ValueError>;
 }

@@ -3,7 +3,7 @@
 //! The file has an engine instance of its own, so nothing of it reaches the cluster's checkpoints, saved state or
 //! input log. The engine does no I/O: it responds with the byte range that it needs until it has a [`Reply`].
 
-use crate::backup::{Change, ChangeKind, ComparisonSummary, ExportReport, Identity, Totals};
+use crate::backup::{Baseline, ChangeGroup, ChangeKind, ExportReport, Identity};
 use crate::query::{Source, ValueQuery};
 use crate::{AnyQuery, QueryResult, SubscriptionId};
 use serde::{Deserialize, Serialize};
@@ -27,15 +27,6 @@ pub enum Request {
 
 /// The most bytes of rows that the page copies into a cluster or exports at once.
 pub const MAX_BYTES: u64 = 120_000_000;
-
-/// What the open file is compared with.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Baseline {
-    /// One of its own revisions.
-    Revision(i64),
-    /// The second file. The page counts those, so that the query changes with the file.
-    File(u32),
-}
 
 /// The objects of an export.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -92,51 +83,6 @@ impl Marks {
         self.skipped.retain(|name| *name != group.namespace);
         self.skipped.extend(has_all.then(|| group.namespace.clone()));
     }
-}
-
-/// The result of a comparison, with as many changes as a page can show.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Differences {
-    pub summary: ComparisonSummary,
-    /// Whether the [`Baseline`] is the earlier state.
-    pub is_baseline_earlier: bool,
-    /// Those with deletions come first.
-    pub groups: Vec<ChangeGroup>,
-}
-
-/// The changes in one namespace.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ChangeGroup {
-    /// Empty for cluster-scoped objects.
-    pub namespace: String,
-    pub totals: Totals,
-    /// The lowest and the highest revision of a change, if all are known.
-    pub revisions: Option<[i64; 2]>,
-    /// The first changes, deletions first.
-    pub changes: Vec<Change>,
-}
-
-/// The deleted keys that contain a text.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DeletedKeys {
-    pub count: u64,
-    /// The first ones.
-    pub keys: Vec<DeletedKey>,
-    /// If the text is the name of a namespace: the numbers of its live and its deleted keys, including its own. An
-    /// export then has only those.
-    pub namespace: Option<[u64; 2]>,
-    /// The deletions before this revision are unknown; 0 if all are known.
-    pub compacted: i64,
-}
-
-/// One of the [`DeletedKeys`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DeletedKey {
-    pub key: Vec<u8>,
-    /// The revision of its deletion.
-    pub deleted: i64,
-    /// The revision of its last value, unless that has been compacted.
-    pub last_value: Option<i64>,
 }
 
 /// Why a request about many objects has no result.
@@ -242,6 +188,7 @@ impl Step {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::backup::{Change, Totals};
 
     #[test]
     fn a_group_counts_its_unlisted_deletions() {

@@ -2,9 +2,9 @@
 
 use i18n::headline::{Headline, Tone};
 use i18n::{T, backup, msg, num, say};
-use protocol::backup::{Change, ChangeKind};
+use protocol::backup::{Change, ChangeGroup, ChangeKind, Differences};
 use protocol::query::DifferencesQuery;
-use protocol::snapshot::{ChangeGroup, Chosen, Differences, Marks};
+use protocol::snapshot::{Chosen, Marks};
 use yew::prelude::*;
 
 use super::export;

@@ -1,8 +1,9 @@
 //! The deleted keys that a search finds, and for an opened file the buttons that export the results.
 
 use i18n::{key_text, msg, num, say};
+use protocol::backup::DeletedKey;
 use protocol::query::DeletedKeysQuery;
-use protocol::snapshot::{Chosen, DeletedKey};
+use protocol::snapshot::Chosen;
 use yew::prelude::*;
 
 use super::export;

@@ -3,8 +3,9 @@
 mod definition;
 
 use i18n::{Msg, T, msg, num};
+use protocol::lesson::MetricsTab;
 use protocol::query::Cluster;
-use protocol::query::metrics::{Aggregation, MetricsTab, PERCENTILES, Program, TimeRange};
+use protocol::query::metrics::{Aggregation, PERCENTILES, Program, TimeRange};
 use yew::prelude::*;
 
 use crate::components::chart::{Chart, frame};

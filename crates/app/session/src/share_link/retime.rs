@@ -3,7 +3,7 @@
 use super::Run;
 use crate::session::Session;
 use protocol::host::Boot;
-use protocol::json::Moment;
+use protocol::host::json::Moment;
 use protocol::{Command, Config, TraceId};
 use serde::{Deserialize, Serialize};
 

@@ -4,12 +4,13 @@
 use super::OpenFile;
 use backup::{CopyOptions, Entry, Form, Manifest, Objects, Secrets, Selection, State};
 use explain::views::keys::contains;
-use protocol::backup::{APPLY_COMMAND, Census, Change, ChangeKind, ExportReport, Identity};
+use protocol::backup::{
+    APPLY_COMMAND, Baseline, Census, Change, ChangeGroup, ChangeKind, DeletedKey, DeletedKeys, Differences,
+    ExportReport, Identity,
+};
 use protocol::query::storage::MAX_LISTED;
 use protocol::query::{DeletedKeysQuery, DifferencesQuery};
-use protocol::snapshot::{
-    Baseline, ChangeGroup, Chosen, DeletedKey, DeletedKeys, Differences, MAX_BYTES, Refusal,
-};
+use protocol::snapshot::{Chosen, MAX_BYTES, Refusal};
 
 /// The most deletions, and the most other changes, that are listed for one namespace.
 const MAX_IN_GROUP: u64 = 100;

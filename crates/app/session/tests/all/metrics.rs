@@ -1,10 +1,9 @@
 //! The charts' series: their agreement with `/metrics`, their marks and their bounds.
 
 use crate::common::Page;
+use protocol::lesson::MetricsTab;
 use protocol::query::MetricsQuery;
-use protocol::query::metrics::{
-    Aggregation, METRICS, MarkKind, Metrics, MetricsTab, Program, Subject, TimeRange,
-};
+use protocol::query::metrics::{Aggregation, METRICS, MarkKind, Metrics, Program, Subject, TimeRange};
 use protocol::{Config, Fault};
 
 const TABS: [MetricsTab; 4] =

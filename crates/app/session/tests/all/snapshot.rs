@@ -2,12 +2,13 @@
 
 use bytes::Bytes;
 use protocol::SubscriptionId;
+use protocol::backup::Baseline;
 use protocol::query::storage::{PageRef, PageUse, RowState};
 use protocol::query::{
     CensusQuery, CompareQuery, DatabaseQuery, DeletedKeysQuery, DifferencesQuery, KeyQuery, KeysQuery,
     PageQuery, Query, Source, Value, ValueQuery,
 };
-use protocol::snapshot::{Baseline, Checksum, Chosen, Marks, Reply, Request, Step};
+use protocol::snapshot::{Checksum, Chosen, Marks, Reply, Request, Step};
 use session::{Session, SnapshotSession};
 use std::io::Read;
 

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use trace::{AuthMethod, CachePart, RequestInfo, RouteReason};
 
 use super::{Diff, LineKind};
-use crate::query::Form;
+use crate::form::Form;
 
 /// An HTTP request, and who sent it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use trace::{EnvelopeKeys, ProviderAttempt};
 
-use crate::query::{Form, Origin};
+use crate::form::{Form, Origin};
 
 /// An encoded object. Of several, it is the first that etcd's last response has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -15,8 +15,7 @@
 //! | 32 | 8 | revision |
 //! | 40 | … | body |
 
-#[cfg(doc)]
-use crate::json;
+pub mod json;
 
 use crate::{Command, Config, Input, Mode, RunProgress, View};
 use serde::{Deserialize, Serialize};

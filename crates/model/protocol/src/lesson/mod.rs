@@ -312,12 +312,26 @@ pub enum ViewTab {
     Overview(OverviewTab),
     Encryption(EncryptionTab),
     Storage(StorageTab),
-    Metrics(crate::query::metrics::MetricsTab),
+    Metrics(MetricsTab),
     Sizing(SizingTab),
     Raft(RaftTab),
     Bytes(BytesTab),
     Keys(KeysTab),
     Cache(CacheTab),
+}
+
+/// A group of metrics that are shown together.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MetricsTab {
+    /// Latency, objects and size, as the API server reports them.
+    #[default]
+    Overview,
+    /// What shows a slow disk.
+    Disk,
+    /// The load that the watch cache takes off etcd.
+    Cache,
+    /// Size, compaction and defragmentation.
+    Database,
 }
 
 /// How Overview draws the cluster. All but the first are the simple picture of three boxes, and say what its box for

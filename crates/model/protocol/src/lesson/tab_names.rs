@@ -1,10 +1,10 @@
 //! The names of the views' tabs in lesson files.
 
 use super::{
-    BytesTab, CacheTab, EncryptionTab, KeysTab, OverviewTab, RaftTab, SizingTab, StorageTab, ViewTab,
+    BytesTab, CacheTab, EncryptionTab, KeysTab, MetricsTab, OverviewTab, RaftTab, SizingTab, StorageTab,
+    ViewTab,
 };
 use crate::ViewKind;
-use crate::query::metrics::MetricsTab;
 
 /// Returns the tabs of a view, with their names in lesson files.
 pub fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {

@@ -1,23 +1,10 @@
 //! Time series of the storage path's `/metrics`.
 
+use crate::lesson::MetricsTab;
 use serde::{Deserialize, Serialize};
 
 /// The percentiles of each histogram.
 pub const PERCENTILES: [u8; 3] = [50, 90, 99];
-
-/// A group of metrics that are shown together.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum MetricsTab {
-    /// Latency, objects and size, as the API server reports them.
-    #[default]
-    Overview,
-    /// What shows a slow disk.
-    Disk,
-    /// The load that the watch cache takes off etcd.
-    Cache,
-    /// Size, compaction and defragmentation.
-    Database,
-}
 
 impl MetricsTab {
     /// Returns the tab's metrics, each with its index in [`METRICS`].

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use trace::{Attributes, Client, ClusterEvent, Phase, Stage};
 
 use super::Steps;
-use super::bytes::{Change, Encoding, Field, Layer, Origin};
+use super::{Change, Encoding, Field, Layer, Origin};
 use crate::explanation::Explanation;
 use crate::{RunId, SpanId, TermId, TraceId};
 

@@ -47,7 +47,7 @@ impl Resource {
 /// Figures observed in the simulation. Latencies are those of the model.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Measured {
-    /// The cluster that ran: [`Plan::measured`].
+    /// The cluster that ran: [`super::Plan::measured`].
     pub parameters: Parameters,
     /// The first is taken when the objects have been created, and has no rates.
     pub samples: Vec<Sample>,
@@ -135,7 +135,7 @@ pub struct ResourceUsage {
 /// Figures calculated from the measured ones.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Projected {
-    /// The cluster of [`Plan::parameters`].
+    /// The cluster of [`super::Plan::parameters`].
     pub requested: Projection,
     /// Larger clusters with the same settings, up to 5,000 nodes and 150,000 Pods.
     pub larger: Vec<Projection>,

@@ -1,8 +1,8 @@
 //! Generates the TypeScript declarations of the messages, and checks that the committed file is current.
 
 use super::*;
+use crate::host::json::*;
 use crate::host::{self, Boot, CommandKind, Op};
-use crate::json::*;
 use crate::lesson::{LessonAction, Selection, Variant};
 use crate::query::Stride;
 use crate::query::storage::PageRef;

@@ -4,9 +4,9 @@
 use std::rc::Rc;
 
 use protocol::ViewKind;
-use protocol::backup::ExportReport;
+use protocol::backup::{Baseline, ExportReport};
 use protocol::lesson::StorageTab;
-use protocol::snapshot::{Baseline, Checksum, FileInfo, Marks, Refusal};
+use protocol::snapshot::{Checksum, FileInfo, Marks, Refusal};
 
 use crate::view::{Subject, View};
 use crate::views::keys::KeySelection;

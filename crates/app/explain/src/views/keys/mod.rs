@@ -8,9 +8,9 @@ use crate::views::changes::describe::describe;
 use cluster::{ApiServerSupervisor, World};
 use inspect::decode::value_prefix;
 use mvcc::{Row, Store};
+use protocol::backup::{DeletedKey, DeletedKeys};
 use protocol::query::storage::MAX_LISTED;
 use protocol::query::{DeletedKeysQuery, Key, KeyQuery, KeyRow, Keys, Write};
-use protocol::snapshot::{DeletedKey, DeletedKeys};
 
 /// Limits for computing changed fields: the number of revisions and the value size in bytes.
 pub const DIFF_LIMITS: (usize, u32) = (16, 16 * 1024);

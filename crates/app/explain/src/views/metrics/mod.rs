@@ -11,8 +11,9 @@ use apimachinery::errors::qualified;
 use apiserver::ApiServer;
 use cluster::World;
 use metrics::Kind;
+use protocol::lesson::MetricsTab;
 use protocol::query::metrics::{
-    METRICS, Mark, MarkKind, Metrics, MetricsTab, Program, STORAGE_SIZE, Series, Subject, TimeRange,
+    METRICS, Mark, MarkKind, Metrics, Program, STORAGE_SIZE, Series, Subject, TimeRange,
 };
 use sample::{Sample, Value};
 use sim::{Duration, Time};

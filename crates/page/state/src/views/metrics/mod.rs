@@ -3,7 +3,8 @@
 mod charts;
 mod reading;
 
-use protocol::query::metrics::{METRICS, MetricsTab, Program, TimeRange};
+use protocol::lesson::MetricsTab;
+use protocol::query::metrics::{METRICS, Program, TimeRange};
 
 pub use self::charts::MetricChart;
 
