@@ -2,13 +2,15 @@
 
 use crate::context::Context;
 use crate::diff::shorten;
-use crate::summary::entry_index;
+use crate::ending;
+use crate::request_trace::etcd_call;
+use crate::spans::entry_index;
+use crate::subject::request_key;
 use crate::walk::Walk;
-use crate::{ending, request_key};
 use bytes::Bytes;
 use protocol::explanation::Failure;
 use protocol::explanation::call::{Delivery, Edit, EtcdCall, Reached, Reply};
-use sim::{SpanRecord, TraceRecord};
+use sim::SpanRecord;
 use trace::{Attribute, Stage, find};
 use wire::Message;
 use wire::etcdserverpb::request_op::Request as Op;
@@ -17,15 +19,9 @@ use wire::etcdserverpb::*;
 /// The number of characters of a title.
 const MAX_TITLE: usize = 80;
 
-/// Returns the client's stage of a call, and the name of its gRPC method, such as `Put`.
-pub fn sent(t: &TraceRecord) -> Option<(&SpanRecord, &str)> {
-    let span = t.spans.first()?;
-    Some((span, find!(span.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??))
-}
-
 /// Returns `None` for a request to an API server, and until the call has been made.
 pub(crate) fn of(walk: &Walk) -> Option<EtcdCall> {
-    let (span, method) = sent(walk.t)?;
+    let (span, method) = etcd_call(walk.t)?;
     let response = ending::response(walk.t).and_then(SpanRecord::output).cloned();
     let call = Call { context: walk.context, span, method, response };
     Some(EtcdCall {

@@ -1,8 +1,9 @@
 //! The cluster as it was during a request, from the simulation's [record](sim::Condition) of each process, and what the
 //! request was waiting for when it failed.
 
+use crate::spans::{proposal_of, stage_of};
 use crate::walk::Walk;
-use crate::{Context, ending, steps};
+use crate::{Context, ending};
 use protocol::explanation::{Condition, Failure, KMS_PLUGIN, MemberReport, ProcessHistory, Stall};
 use sim::{Duration, Moment, Role, SpanRecord, Time};
 use trace::{Activity, Attribute, Stage, find};
@@ -107,7 +108,7 @@ pub(crate) fn stall(walk: &Walk) -> Option<Stall> {
     };
     let has_waited = end.time.since(last.start) >= PATIENCE;
     let unread = find!(last.attributes, Attribute::Unread(receiver) => receiver.as_str());
-    match (steps::stage_of(last), unread) {
+    match (stage_of(last), unread) {
         (Stage::Kubectl, Some(server)) => {
             (at_end(server) == Condition::Suspended).then_some(Stall::ApiServer)
         }
@@ -116,7 +117,7 @@ pub(crate) fn stall(walk: &Walk) -> Option<Stall> {
             (plugin.is_down() && lacks_data_key(last, end.time)).then_some(Stall::KmsPlugin(plugin))
         }
         (Stage::Propose | Stage::Append | Stage::Quorum | Stage::ReadIndex, _) => {
-            let receiver = steps::proposal_of(t, last).and_then(|id| t.span(id)).unwrap_or(last);
+            let receiver = proposal_of(t, last).and_then(|id| t.span(id)).unwrap_or(last);
             faulty(&receiver.process).or(has_waited.then_some(Stall::Quorum))
         }
         _ if !has_waited => None,

@@ -1,7 +1,7 @@
 //! How a request ended for its client.
 
 use crate::request_trace::is_auxiliary;
-use crate::steps;
+use crate::spans::is_open;
 use protocol::explanation::Failure;
 use sim::{RunStatus, SpanRecord, Time, TraceRecord};
 use trace::{Attribute, Modifies, Note, ObjectRef, Stage, find};
@@ -21,7 +21,7 @@ pub(crate) fn response(t: &TraceRecord) -> Option<&SpanRecord> {
 pub(crate) fn end_of_wait(t: &TraceRecord) -> Option<Time> {
     // Other clients' waits last as long as the server's work, including a crash that has ended that.
     let after_work = || t.spans.iter().filter_map(|span| span.end).max().map(|end| Time(end.0 + 1));
-    let left = client(t).map_or_else(|| after_work().filter(|_| !steps::is_open(t)), |span| span.end);
+    let left = client(t).map_or_else(|| after_work().filter(|_| !is_open(t)), |span| span.end);
     response(t).map(|span| span.start).into_iter().chain(left).min()
 }
 
@@ -70,7 +70,7 @@ pub(crate) fn failure(t: &TraceRecord) -> Option<Failure> {
             Some(Failure::Unhandled)
         }
         (None, None) if left.is_some() => Some(Failure::Cancelled),
-        (None, None) => (!t.spans.is_empty() && !steps::is_open(t)).then_some(Failure::ServerLost),
+        (None, None) => (!t.spans.is_empty() && !is_open(t)).then_some(Failure::ServerLost),
     }
 }
 

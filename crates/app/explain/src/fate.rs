@@ -3,7 +3,7 @@
 //! An entry that no member has applied is looked up in the Raft logs. For one that was applied, the trace has the
 //! store's position in its [history](sim::history), which is compared with those of the members now.
 
-use crate::steps::wrote;
+use crate::spans::wrote;
 use crate::walk::Walk;
 use crate::{Context, source};
 use cluster::{Slot, World};

@@ -2,7 +2,7 @@
 
 use crate::ending;
 use crate::request_trace::server;
-use crate::steps::wrote;
+use crate::spans::wrote;
 use crate::walk::Walk;
 use protocol::explanation::{
     Endpoint, Explanation, MemberReport, Message, MessageKind, NodeKind, Sequence, Summary,
@@ -130,7 +130,7 @@ pub(crate) fn members(walk: &Walk, e: &Explanation) -> Vec<MemberReport> {
         let orders =
             sequence.nodes.iter().any(|node| node.lane == lane && matches!(node.kind, NodeKind::Orders(_)));
         let own = |span: &&SpanRecord| span.passed && *span.process == **name;
-        let appended = walk.caused_then(Stage::Append).filter(own).find_map(crate::summary::entry_index);
+        let appended = walk.caused_then(Stage::Append).filter(own).find_map(crate::spans::entry_index);
         let first = walk.step(phase, Stage::Append).filter(|_| orders);
         let created = walk.caused(Stage::Mvcc).filter(own).find(|span| wrote(span) && appended.is_some());
         let created =

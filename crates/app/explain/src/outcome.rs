@@ -1,8 +1,8 @@
 //! Decides what came of a request. The store comes first, and then the response: they can disagree.
 
 use crate::fate::{Fate, Write};
-use crate::request_trace::info;
-use crate::steps::is_open;
+use crate::request_trace::{info, request_body};
+use crate::spans::is_open;
 use crate::walk::Walk;
 use crate::{ending, summary};
 use apimachinery::json::Json;
@@ -203,9 +203,9 @@ fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
     let matched = walk.spans_so_far().find_map(listed).is_some();
     // A delete that has a body takes its options only from there.
     let evicted = !walk.t.spans.iter().any(sim::SpanRecord::has_payload);
-    let body = summary::request_body(walk.t).and_then(|body| inspect::decode::object_json(&body).ok()?);
-    let ignores_query = matches!(action, Action::Delete | Action::DeleteCollection)
-        && summary::request_body(walk.t).is_some();
+    let body = request_body(walk.t).and_then(|body| inspect::decode::object_json(&body).ok()?);
+    let ignores_query =
+        matches!(action, Action::Delete | Action::DeleteCollection) && request_body(walk.t).is_some();
     let dry_run = (!ignores_query && info(walk.t)?.query.split('&').any(|pair| pair.starts_with("dryRun=")))
         || body.is_some_and(|body| ["dryRun", "deleteOptions.dryRun"].iter().any(|at| body.at(at).is_some()));
     match action {

@@ -1,4 +1,4 @@
-//! Groups steps into the phases of their pipeline, and decides each phase's state.
+//! Groups steps into the phases of their pipeline.
 //!
 //! An update's steps follow its route, which can lead back to Read:
 //!
@@ -10,10 +10,7 @@
 //! Any other request passes each phase once. What does not fit, such as the pages of a list, is folded into the phase
 //! in which it starts again.
 
-use crate::ending;
-use crate::steps::{has_failed, stage_of, wrote};
-use crate::walk::Walk;
-use protocol::explanation::PhaseState;
+use crate::spans::{has_failed, stage_of, wrote};
 use sim::SpanRecord;
 use trace::{AdmissionResult, Attribute, Phase, Pipeline, Stage, StorageOp, StrategyStep, find};
 
@@ -137,38 +134,4 @@ fn folded(pipeline: Pipeline, line: &[&SpanRecord], over: bool) -> Vec<Phase> {
         phases[*later..].fill(Phase::Respond);
     }
     phases
-}
-
-/// Returns the state of a phase that has not made the request fail. `undecided` is whether etcd may still apply it.
-pub(crate) fn state(walk: &Walk, phase: Phase, undecided: bool) -> PhaseState {
-    let steps = &walk.steps;
-    let position = |phase| steps.pipeline.position(phase);
-    let reached = walk.attempt_steps().map(|(_, step)| (step.stage, step.phase)).chain(steps.next);
-    let mut later = reached.filter(|(stage, _)| *stage != Stage::DbPage).map(|(_, other)| position(other));
-    let left = later.any(|other| other > position(phase))
-        || steps.finished
-        || walk.is_earlier()
-        || steps.next.is_some_and(|(stage, _)| stage == Stage::DbPage);
-    let complete = match phase {
-        Phase::Replicate => {
-            walk.caused(Stage::Commit).chain(walk.caused(Stage::Apply)).any(|span| span.passed)
-        }
-        Phase::Store => walk.last(phase, Stage::Mvcc).is_some_and(|span| span.passed),
-        // What an API server makes of the event does not concern the request that caused it.
-        Phase::Notify => walk.step(phase, Stage::EtcdWatch).is_some_and(|step| !steps.passed[step].failed),
-        // The request has survived an objection that was based on a cached object, or has failed later.
-        Phase::Read | Phase::Admission => walk.spans(phase).any(|span| span.passed),
-        _ => walk.last_step(phase).is_some_and(|step| !steps.passed[step].failed),
-    };
-    match phase {
-        Phase::Respond if !ending::is_delivered(walk.t) => PhaseState::Unused,
-        _ if complete && left => PhaseState::Done,
-        // The response ends its phase even while the next step is unknown.
-        Phase::Respond if walk.last(phase, Stage::Response).is_some() => PhaseState::Done,
-        // An endpoint without objects, such as `/version`, has no response stage.
-        Phase::Respond if left && ending::handled(walk.t).is_some() => PhaseState::Done,
-        Phase::Replicate | Phase::Store | Phase::Notify if undecided => PhaseState::Undecided,
-        _ if left => PhaseState::Unused,
-        _ => PhaseState::Pending,
-    }
 }

@@ -1,5 +1,7 @@
 //! Properties of a request that are derived from its trace.
 
+use bytes::Bytes;
+use inspect::layers::find_head;
 use protocol::query::ResponseStatus;
 use sim::{SpanRecord, TraceRecord};
 use trace::{Attribute, Client, Request, RequestInfo, Stage, StorageResult, find};
@@ -9,6 +11,28 @@ use wire::mvccpb::KeyValue;
 /// Returns the parsed URL, once the request has passed the API server's HTTP stage.
 pub fn info(t: &TraceRecord) -> Option<&RequestInfo> {
     find!(t.spans_of(Stage::Http).next()?.attributes, Attribute::Http(info) => &**info)
+}
+
+/// Returns the client's stage of a call, and the name of its gRPC method, such as `Put`.
+pub fn etcd_call(t: &TraceRecord) -> Option<(&SpanRecord, &str)> {
+    let span = t.spans.first()?;
+    Some((span, find!(span.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??))
+}
+
+/// Returns the body of an HTTP request, if it has one.
+pub(crate) fn request_body(t: &TraceRecord) -> Option<Bytes> {
+    let received = t.spans_of(Stage::Http).next().and_then(SpanRecord::input);
+    let message = received.or_else(|| t.spans_of(Stage::Kubectl).next()?.output())?;
+    Some(message.slice(find_head(message)?.1..)).filter(|body| !body.is_empty())
+}
+
+/// Returns the name by which the page calls the sender of a request.
+pub(crate) fn client_name(t: &TraceRecord) -> &str {
+    match (&t.client, &t.writer) {
+        (Client::Terminal(_), _) => "curl",
+        (Client::Component(_), Some(writer)) => &writer.name,
+        (client, _) => client.name(),
+    }
 }
 
 /// Returns the request target including the query, which kubectl omits from its traces.

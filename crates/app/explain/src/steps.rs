@@ -12,7 +12,8 @@
 //! A stage's span opens in the event in which the previous stage of its process passes, so the next step is usually an
 //! open span. It has to be predicted only while a request crosses the network. While a response does, it is unknown.
 
-use crate::request_trace::{releases_for_service, server};
+use crate::request_trace::{etcd_call, server};
+use crate::spans::{PROPOSAL, has_failed, is_main, is_open, parent, proposal_of, stage_of, wrote};
 use crate::{ending, phases};
 use indexmap::IndexMap;
 use protocol::explanation::Failure;
@@ -24,10 +25,6 @@ use wire::etcdserverpb::{MemberListRequest, RangeRequest, TxnRequest};
 
 /// A message that has not arrived after this long is no longer expected.
 const IN_TRANSIT: Duration = Duration::from_millis(100);
-
-/// The stages of one Raft proposal, in order.
-const PROPOSAL: [Stage; 6] =
-    [Stage::Propose, Stage::Append, Stage::Quorum, Stage::Commit, Stage::Apply, Stage::Mvcc];
 
 /// Returns the steps of a request at the virtual time `now`.
 pub fn of(t: &TraceRecord, now: Time) -> Steps {
@@ -121,69 +118,6 @@ pub fn pipeline(t: &TraceRecord) -> Pipeline {
         None if t.modifies.is_write() => Pipeline::EtcdWrite,
         _ => Pipeline::EtcdRead,
     }
-}
-
-/// Reports whether any stage on the way to the response is still running or waiting.
-pub(crate) fn is_open(t: &TraceRecord) -> bool {
-    t.spans.iter().any(|span| span.end.is_none() && is_main(t, span))
-}
-
-pub(crate) fn stage_of(span: &SpanRecord) -> Stage {
-    span.stage.expect("steps are stages")
-}
-
-fn parent<'a>(t: &'a TraceRecord, span: &SpanRecord) -> Option<&'a SpanRecord> {
-    t.span(span.parent?)
-}
-
-/// Returns the propose span that a span descends from, or the span itself if it is one.
-pub(crate) fn proposal_of(t: &TraceRecord, span: &SpanRecord) -> Option<SpanId> {
-    let mut ancestors = std::iter::successors(Some(span), |span| parent(t, span));
-    ancestors.find(|span| span.stage == Some(Stage::Propose)).map(|span| span.id)
-}
-
-/// Reports whether a span is a stage on the way to the response. That excludes the later effects of a write, the grant
-/// of an Event's lease, and the reads and writes of other keys, such as allocating and releasing a Service's address.
-fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
-    let Some(stage) = span.stage else { return false };
-    let is_side_call = |span: &SpanRecord| match span.stage {
-        Some(Stage::Propose | Stage::TxnResponse) => {
-            parent(t, span).is_some_and(|parent| parent.stage == Some(Stage::Storage))
-        }
-        Some(Stage::Route | Stage::Storage) => releases_for_service(t, span),
-        _ => false,
-    };
-    let mut ancestors = std::iter::successors(parent(t, span), |span| parent(t, span));
-    !is_side_call(span)
-        && !ancestors.any(|ancestor| match ancestor.stage {
-            Some(Stage::Mutate | Stage::Strategy | Stage::Admit) => true,
-            Some(Stage::Propose) if !PROPOSAL.contains(&stage) => true,
-            _ => is_side_call(ancestor),
-        })
-}
-
-/// Reports whether an MVCC stage created a revision.
-pub(crate) fn wrote(span: &SpanRecord) -> bool {
-    find!(span.attributes, Attribute::Mvcc { result: MvccResult::Txn { .. } | MvccResult::Written, .. } => ())
-        .is_some()
-}
-
-/// Reports whether a stage recorded an error, or ended without its result.
-pub(crate) fn has_failed(span: &SpanRecord) -> bool {
-    let attributes = &span.attributes;
-    let complete = match span.stage {
-        Some(Stage::ReadIndex) => {
-            find!(attributes, Attribute::ReadIndexConfirmed { .. } | Attribute::SafeguardDisabled(_) => ())
-                .is_some()
-        }
-        // The span ends without an entry if the proposal never reaches the leader.
-        Some(Stage::Append) => find!(attributes, Attribute::Append { .. } => ()).is_some(),
-        Some(Stage::Quorum) => find!(attributes, Attribute::QuorumReached { .. } => ()).is_some(),
-        Some(Stage::Validate) => find!(attributes, Attribute::Validate { errors: 1.. } => ()).is_none(),
-        Some(Stage::Authz) => find!(attributes, Attribute::Authz { allowed: false, .. } => ()).is_none(),
-        _ => true,
-    };
-    !span.passed || !complete || attributes.error().is_some()
 }
 
 /// Reports whether a stage failed in a way that the request can survive: the client retries a ReadIndex, and the
@@ -299,7 +233,7 @@ fn is_recent(span: &SpanRecord, now: Time) -> bool {
 
 /// Returns the first stage that etcd runs for etcdctl's request.
 fn first_etcd_stage(t: &TraceRecord) -> Option<Stage> {
-    let (etcdctl, method) = crate::call::sent(t)?;
+    let (etcdctl, method) = etcd_call(t)?;
     let request = etcdctl.output().cloned().unwrap_or_default();
     let read = |serializable| if serializable { Stage::Range } else { Stage::ReadIndex };
     Some(match method {

@@ -1,7 +1,6 @@
 //! What a request asks for, in the terms of its user.
 
-use crate::call;
-use crate::request_trace::info;
+use crate::request_trace::{etcd_call, info, request_body};
 use crate::walk::Walk;
 use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::Json;
@@ -17,7 +16,7 @@ pub(crate) fn of(walk: &Walk) -> Subject {
     let request = &walk.t.request;
     if request.is_direct() {
         let (message, method) =
-            call::sent(walk.t).map_or((None, request.verb()), |(span, name)| (span.output(), name));
+            etcd_call(walk.t).map_or((None, request.verb()), |(span, name)| (span.output(), name));
         let command = match method {
             "Put" => "put",
             "Range" | "RangeStream" => "get",
@@ -83,8 +82,7 @@ fn object(walk: &Walk, info: &RequestInfo, action: Action) -> Object {
         let span =
             stages.iter().filter(usable).flat_map(|stage| phases.map(|phase| walk.last(phase, *stage)));
         // A body that could not be decoded may still have a name.
-        let sent =
-            || Json::parse(&crate::summary::request_body(walk.t)?).ok().filter(|_| usable(&&Stage::Decode));
+        let sent = || Json::parse(&request_body(walk.t)?).ok().filter(|_| usable(&&Stage::Decode));
         span.flatten().find_map(|span| Json::parse(span.output()?).ok()).or_else(sent)
     };
     // A create takes the name from its body, even if the path of a custom resource has one.

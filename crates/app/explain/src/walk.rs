@@ -1,6 +1,7 @@
 //! A trace together with its steps, which is what every part of an explanation reads.
 
-use crate::{Context, ending, provenance, steps, summary};
+use crate::spans::proposal_of;
+use crate::{Context, ending, provenance, steps};
 use inspect::provenance::Provenance;
 use protocol::explanation::Failure;
 use protocol::query::{RequestStep, Steps};
@@ -22,7 +23,8 @@ pub(crate) struct Walk<'a> {
     /// The indexes of its steps. Those of Request, Respond and Notify belong to every attempt.
     pub attempt: Range<usize>,
     origins: Rc<OnceCell<Provenance>>,
-    followed: Rc<OnceCell<Option<String>>>,
+    /// Keeps the path of the followed field once it has been chosen.
+    pub followed: Rc<OnceCell<Option<String>>>,
 }
 
 impl<'a> Walk<'a> {
@@ -102,7 +104,7 @@ impl<'a> Walk<'a> {
     /// Returns the spans of one stage that the described proposal caused, on any member or server.
     pub fn caused(&self, stage: Stage) -> impl DoubleEndedIterator<Item = &'a SpanRecord> + use<'a> {
         let (t, proposal) = (self.t, self.last(Phase::Replicate, Stage::Propose).map(|span| span.id));
-        t.spans_of(stage).filter(move |span| proposal.is_some() && steps::proposal_of(t, span) == proposal)
+        t.spans_of(stage).filter(move |span| proposal.is_some() && proposal_of(t, span) == proposal)
     }
 
     /// Like [`Walk::caused`], without what a member did when it caught up later. A phase shows only these.
@@ -129,10 +131,5 @@ impl<'a> Walk<'a> {
     /// Returns the origin of each field of the request's object.
     pub fn origins(&self) -> &Provenance {
         self.origins.get_or_init(|| provenance::of_trace(self.t))
-    }
-
-    /// Returns the path of the followed field, which is the same for every attempt.
-    pub fn followed(&self) -> Option<&str> {
-        self.followed.get_or_init(|| summary::followed::of(&self.attempt_of(usize::MAX))).as_deref()
     }
 }

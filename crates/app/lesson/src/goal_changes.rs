@@ -41,7 +41,7 @@ pub fn value(change: &Change) -> Option<Value> {
     Some(Value::map([
         ("revision", Value::Int(change.revision)),
         ("key", String::from_utf8_lossy(&change.subject.key).as_ref().into()),
-        ("type", explain::views::changes::effect_name(&change.effect)?.into()),
+        ("type", explain::change::effect_name(&change.effect)?.into()),
         ("writer", (*change.writer.name).into()),
         ("origin", change.cause.origin().name().into()),
         ("causes", Value::list(causes)),

@@ -79,7 +79,7 @@ impl WriteFilter {
                 && writer.as_ref().is_none_or(|pattern| key_matches(pattern, change.writer.name.as_bytes()))
                 && revision.is_none_or(|revision| revision == change.revision)
                 // An attempt that lost a conflict has the revision of another write.
-                && self.verb.map_or(change.is_write(), |verb| verb == explain::views::changes::describe(change).verb)
+                && self.verb.map_or(change.is_write(), |verb| verb == explain::change::describe(change).verb)
         };
         let journal = scope.session.world().sim().journal().records();
         Ok(journal.changes().iter().filter(matches).map(|change| change.id).collect())
@@ -255,9 +255,8 @@ pub fn pages(page: &PageRef, session: &Session) -> Option<RangeInclusive<u64>> {
 pub fn describe(selection: Selection, session: &Session) -> Selected {
     let journal = session.world().sim().journal().records();
     let change = if let Selection::Write(id) = selection { journal.get(id) } else { None };
-    let write = change.map(|c| {
-        (explain::views::changes::describe(c), String::from_utf8_lossy(&c.subject.key).into_owned())
-    });
+    let write =
+        change.map(|c| (explain::change::describe(c), String::from_utf8_lossy(&c.subject.key).into_owned()));
     let selection = match &selection {
         Selection::Page(page) => {
             pages(page, session).map_or(selection.clone(), |ids| Selection::Page(PageRef::Id(*ids.start())))

@@ -1,7 +1,7 @@
 //! `etcdscope run --changes`: the writer and the causes of every revision, as JSON lines.
 
 use cluster::World;
-use explain::views::changes::{describe, effect_name};
+use explain::change::{describe, effect_name};
 use i18n::{Lang, T};
 use serde::Serialize;
 use std::borrow::Cow;

@@ -30,7 +30,7 @@ pub fn check(context: Context, history: &History) -> Checked {
         let verdict = causes(context, history, journal, change, &mut checked.deliveries)
             .and_then(|()| deletion_mark(history, change))
             .and_then(|()| refusal(context, change));
-        let write = || words::write(T::default(), &explain::views::changes::describe(change));
+        let write = || words::write(T::default(), &explain::change::describe(change));
         checked.violations.extend(verdict.err().map(|e| format!("{e} | {}: {}", change.revision, write())));
     }
     let commands = journal.commands().iter().map(|command| Scope::Command(command.id));
@@ -61,7 +61,7 @@ pub fn is_attributed(journal: &Records, revision: i64, row: &mvcc::Row) -> bool 
 
 /// Checks that an object that is said to be marked for deletion was stored with the mark, unless it is encrypted.
 fn deletion_mark(history: &History, change: &Change) -> Verdict {
-    if explain::views::changes::describe(change).verb != Verb::Marked {
+    if explain::change::describe(change).verb != Verb::Marked {
         return Ok(());
     }
     // After a restore, a revision can appear again with other rows.
@@ -145,7 +145,7 @@ fn view(journal: &Records, changes: &Changes) -> Verdict {
     let is_earlier_mark = |change: &Change| {
         change.id < detail.write.id
             && change.subject.key == detail.key
-            && explain::views::changes::describe(change).verb == Verb::Marked
+            && explain::change::describe(change).verb == Verb::Marked
     };
     let expected = match detail.write.verb {
         Verb::Bound => Some("spec.nodeName"),

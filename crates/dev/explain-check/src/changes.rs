@@ -49,7 +49,7 @@ pub fn check(world: &World, changes: &Changes, figure: &Figure, space: Space) ->
         ends[mark.row] = mark.x + mark.width / 2;
         ensure!(ends[mark.row] <= space.width, "the mark of {write:?} is clipped");
         let Objects::One(target, _) = &row.objects else { continue };
-        let is_own = |change: &Change| explain::views::changes::describe(change).target == *target;
+        let is_own = |change: &Change| explain::change::describe(change).target == *target;
         let folds = !row.is_open && row.toggle.is_some();
         ensure!(folds || held(index).all(is_own), "{write:?} is in the row of {target:?}");
         if let Some(change) = held(index).next().filter(|change| !folds || is_own(change)) {

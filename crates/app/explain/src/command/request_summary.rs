@@ -68,7 +68,7 @@ fn of(world: &World, t: &TraceRecord) -> RequestSummary {
     let status = request_trace::outcome(t).map(|s| if s.code == 0 { s.reason } else { s.code.to_string() });
     let merges = |span: &sim::SpanRecord| find!(span.attributes, Attribute::ThreeWayMerge(_) => ()).is_some();
     RequestSummary {
-        explanation: crate::explain_outcome(&walk),
+        explanation: crate::explanation::explain_outcome(&walk),
         status: status.or_else(|| crate::ending::handled(t).map(|code| code.to_string())).unwrap_or_default(),
         has_steps: !walk.steps.passed.is_empty(),
         is_write: t.modifies.is_write(),

@@ -2,6 +2,7 @@
 //! object's `managedFields`.
 
 use super::{IMPLICIT, MAX_ROWS, item, member, root, text};
+use crate::request_trace::request_body;
 use crate::walk::Walk;
 use apimachinery::json::Json;
 use apimachinery::managedfields::{self, ManagerId, PathElement, Set, path_text};
@@ -30,7 +31,7 @@ pub(crate) fn ownership(walk: &Walk) -> Option<Ownership> {
         return None;
     }
     let defaulted = walk.last(Phase::Admission, Stage::Default).and_then(|span| parse(span.output()));
-    let file = apimachinery::yaml::to_json(&crate::summary::request_body(walk.t)?).ok()?;
+    let file = apimachinery::yaml::to_json(&request_body(walk.t)?).ok()?;
     let entries = managedfields::managers(&stored)?;
     let entries: Vec<_> = entries.iter().map(|(id, owned)| (id, paths(&owned.set))).collect();
     let is_own =

@@ -1,7 +1,7 @@
 //! Admission: what changed between the request and the object that is stored, and whether it was accepted.
 
 use crate::request_trace::info;
-use crate::steps::has_failed;
+use crate::spans::has_failed;
 use crate::walk::Walk;
 use crate::{diff, ending, subject};
 use apimachinery::catalog::{self, Gvk, Gvr};

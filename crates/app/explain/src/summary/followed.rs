@@ -12,8 +12,13 @@ use inspect::provenance::{Provenance, leaves};
 use protocol::explanation::{Action, WriteKind};
 use trace::{Phase, Stage};
 
-/// Returns the path of a field of the object that the request writes or reads, as far as it has run.
-pub(crate) fn of(walk: &Walk) -> Option<String> {
+/// Returns the path of the followed field, which is the same for every attempt.
+pub(crate) fn path<'a>(walk: &'a Walk) -> Option<&'a str> {
+    walk.followed.get_or_init(|| choose(&walk.attempt_of(usize::MAX))).as_deref()
+}
+
+/// Chooses a field of the object that the request writes or reads, as far as it has run.
+fn choose(walk: &Walk) -> Option<String> {
     match subject::action(info(walk.t)?)? {
         Action::Get | Action::List => {
             let stages = [(Phase::Decode, Stage::Deserialize), (Phase::Cache, Stage::CacheRead)];

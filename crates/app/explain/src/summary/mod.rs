@@ -13,8 +13,7 @@ mod update;
 mod value;
 
 pub(crate) use admission::{field_errors, kind};
-pub(crate) use raft::{entry_index, holders};
-pub(crate) use request::request_body;
+pub(crate) use raft::holders;
 pub(crate) use update::conflicts;
 
 use crate::walk::Walk;

@@ -49,14 +49,14 @@ pub(super) fn of(walk: &Walk) -> Option<NotifySummary> {
     let responds = |change: &&sim::journal::Change| {
         change.is_write()
             && change.cause.trigger(notify.revision) == Some(sim::Origin::Watch)
-            && !crate::views::changes::is_background(change)
+            && !crate::change::is_background(change)
     };
     for change in journal.effects_of(notify.revision).filter(responds) {
         let receiver =
             notify.receivers.iter_mut().find(|receiver| *receiver.client == *change.writer.process);
         receiver
             .into_iter()
-            .for_each(|r| _ = r.effect.get_or_insert_with(|| crate::views::changes::describe(change)));
+            .for_each(|r| _ = r.effect.get_or_insert_with(|| crate::change::describe(change)));
     }
     if notify.receivers.len() > NotifySummary::NAMED {
         notify.receivers.sort_by_key(|receiver| receiver.effect.is_none());

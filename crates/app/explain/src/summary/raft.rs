@@ -1,5 +1,6 @@
 //! Replicate and ReadIndex: who sent what to whom. Senders and receivers are those that the members recorded.
 
+use crate::spans::entry_index;
 use crate::walk::Walk;
 use collect::CollectTree;
 use indexmap::IndexSet;
@@ -10,11 +11,6 @@ use protocol::explanation::{
 use sim::SpanRecord;
 use std::collections::BTreeSet;
 use trace::{Attribute, Phase, Safeguard, Stage, find};
-
-/// Returns the index of the entry that an append stage wrote.
-pub(crate) fn entry_index(span: &SpanRecord) -> Option<u64> {
-    find!(span.attributes, Attribute::Append { index, .. } => *index)
-}
 
 /// Returns the members that have written the described entry to their WAL.
 pub(crate) fn holders(walk: &Walk) -> Vec<String> {

@@ -2,13 +2,12 @@
 
 use crate::diff::shorten;
 use crate::payload::Format;
-use crate::request_trace::info;
+use crate::request_trace::{etcd_call, info, request_body};
 use crate::subject;
 use crate::walk::Walk;
 use apimachinery::codec;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::ObjectMeta;
-use bytes::Bytes;
 use inspect::{etcd_message, layers};
 use protocol::explanation::{Action, Body, KeySummary, RequestSummary, RpcSummary};
 use protocol::query::Form;
@@ -17,13 +16,6 @@ use trace::{Attribute, Phase, Stage, find};
 
 const MAX_RPC_FIELDS: usize = 6;
 const MAX_BODY_CHARS: usize = 160;
-
-/// Returns the body of an HTTP request, if it has one.
-pub(crate) fn request_body(t: &TraceRecord) -> Option<Bytes> {
-    let received = t.spans_of(Stage::Http).next().and_then(SpanRecord::input);
-    let message = received.or_else(|| t.spans_of(Stage::Kubectl).next()?.output())?;
-    Some(message.slice(layers::find_head(message)?.1..)).filter(|body| !body.is_empty())
-}
 
 pub(super) fn http(walk: &Walk) -> Option<RequestSummary> {
     let t = walk.t;
@@ -73,7 +65,7 @@ fn body(bytes: &[u8]) -> Body {
 }
 
 pub(super) fn rpc(walk: &Walk) -> Option<RpcSummary> {
-    let (span, method) = crate::call::sent(walk.t)?;
+    let (span, method) = etcd_call(walk.t)?;
     Some(RpcSummary { method: method.to_owned(), fields: message_fields(span) })
 }
 

@@ -1,7 +1,9 @@
 //! The forms that the fields of a request's object take on their way.
 
+use super::followed;
 use super::value::{head, leaf_spans};
 use crate::diff::shorten;
+use crate::request_trace::request_body;
 use crate::walk::Walk;
 use apimachinery::codec::spans::FieldSpan;
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -17,8 +19,8 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
     let is_secret = matches!(&e.subject, Subject::Object(_, object) if object.kind == "Secret");
     let bytes_in = if is_secret { "data" } else { "binaryData" };
     let output = |phase, stage| walk.last(phase, stage)?.output();
-    let encoded = |bytes: &Bytes| fields(bytes, walk.followed(), bytes_in, false);
-    let in_memory = |phase, stage| fields(output(phase, stage)?, walk.followed(), bytes_in, true);
+    let encoded = |bytes: &Bytes| fields(bytes, followed::path(walk), bytes_in, false);
+    let in_memory = |phase, stage| fields(output(phase, stage)?, followed::path(walk), bytes_in, true);
     let ciphertext = |phase| match e.summary(phase)? {
         Summary::Encrypt(cipher) | Summary::Decrypt(cipher) if cipher.provider.is_some() => {
             let all = cipher
@@ -30,7 +32,7 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
         _ => None,
     };
     let samples = |phase: Phase| match phase {
-        Phase::Request => encoded(&super::request_body(walk.t)?),
+        Phase::Request => encoded(&request_body(walk.t)?),
         Phase::Admission => in_memory(phase, Stage::Strategy).or_else(|| in_memory(phase, Stage::Mutate)),
         Phase::Encode => encoded(output(phase, Stage::Codec)?),
         Phase::Encrypt => ciphertext(phase),

@@ -1,6 +1,6 @@
 //! Read, and the comparisons in Store: the object that each attempt of an update starts from.
 
-use crate::steps::{has_failed, wrote};
+use crate::spans::{has_failed, wrote};
 use crate::walk::Walk;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::ObjectMeta;

@@ -1,5 +1,6 @@
 //! Encode, Encrypt, Decrypt and Decode: one value on its way between an object and its stored bytes.
 
+use super::followed;
 use crate::compare::printable;
 use crate::diff::shorten;
 use crate::request_trace::info;
@@ -86,7 +87,7 @@ fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
         json_bytes: (form != Form::Json).then_some(json.len() + 1),
         type_name: format!("{} {}", object.str_at("apiVersion"), object.str_at("kind")),
         shares: Share::totals(&layers::size_breakdown(encoded, walk.origins())),
-        fields: leaf_spans(encoded, &object, walk.followed()).into_iter().map(field).collect(),
+        fields: leaf_spans(encoded, &object, followed::path(walk)).into_iter().map(field).collect(),
         values: 1,
         ..CodecSummary::default()
     }
@@ -184,7 +185,7 @@ fn cipher(
         stored: stored.get(body + span.value.start..body + span.value.end).map(head).unwrap_or_default(),
         path: span.path,
     };
-    summary.fields = leaf_spans(plain, &object, walk.followed()).into_iter().map(field).collect();
+    summary.fields = leaf_spans(plain, &object, followed::path(walk)).into_iter().map(field).collect();
     summary
 }
 

@@ -4,6 +4,7 @@ use crate::fate::{Fate, Write};
 use crate::payload;
 use crate::request_trace::kubectl_get;
 use crate::store;
+use crate::summary::followed;
 use crate::walk::Walk;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
@@ -93,7 +94,7 @@ pub fn stored_value(
     value.trace = trace.as_ref().map(|t| t.id.0);
     let walk = trace.as_ref().map(|t| Walk::new(world.into(), t));
     let by_user = walk.as_ref().filter(|walk| walk.t.client.is_user());
-    value.written = by_user.and_then(Walk::followed).map(str::to_owned);
+    value.written = by_user.and_then(followed::path).map(str::to_owned);
     let from = walk.map(|walk| walk.origins().clone());
     let known = ValueBytes { plain, stored: Some(kv.value.clone()) };
     add_layers(&mut value, &known, from, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
@@ -219,7 +220,7 @@ pub fn request_value(world: &World, trace: TraceId, span: Option<u64>, window: (
     } else {
         add_layers(&mut value, &known, from, entry.as_ref().map(|(b, n)| (b, *n)), window);
     }
-    value.followed = walk.followed().map(str::to_owned);
+    value.followed = followed::path(&walk).map(str::to_owned);
     Some(value)
 }
 

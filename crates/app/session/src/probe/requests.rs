@@ -2,7 +2,7 @@
 
 use super::Probe;
 use apimachinery::errors::qualified;
-use explain::request_trace::{full_target, info, is_auxiliary, outcome, server};
+use explain::request_trace::{etcd_call, full_target, info, is_auxiliary, outcome, server};
 use prost::Message;
 use sim::{RunStatus, TraceRecord};
 use std::collections::{BTreeMap, BTreeSet};
@@ -61,7 +61,7 @@ pub struct RangeSummary {
 }
 
 fn range(t: &TraceRecord) -> Option<RangeSummary> {
-    let (call, _) = explain::call::sent(t).filter(|(_, method)| *method == "Range")?;
+    let (call, _) = etcd_call(t).filter(|(_, method)| *method == "Range")?;
     let response = t.spans_of(Stage::Response).next_back().and_then(|span| span.output());
     Some(RangeSummary {
         request: RangeRequest::decode(call.output()?.clone()).ok()?,
@@ -127,7 +127,7 @@ fn add(all: &mut BTreeMap<u64, RequestSummary>, t: &TraceRecord) {
 fn payload(t: &TraceRecord) -> Vec<u8> {
     let http = t.spans_of(Stage::Http).next().and_then(|span| span.input());
     let body = http.and_then(|all| Some(&all[all.windows(4).position(|end| end == b"\r\n\r\n")? + 4..]));
-    let call = explain::call::sent(t).filter(|_| !is_instant(t)).and_then(|(call, _)| call.output());
+    let call = etcd_call(t).filter(|_| !is_instant(t)).and_then(|(call, _)| call.output());
     body.or(call.map(|message| &message[..])).unwrap_or_default().to_vec()
 }
 

@@ -1,7 +1,8 @@
 //! The selected write: its difference, its request, its causes and its effects.
 
 use super::state::States;
-use super::{by_directness, cause, describe, effects, is_event, unread_by};
+use super::{by_directness, cause, effects, unread_by};
+use crate::change::{describe, is_event};
 use crate::compare::{Decrypt, Values};
 use crate::diff::shorten;
 use cluster::World;

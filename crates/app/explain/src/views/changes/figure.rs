@@ -1,11 +1,11 @@
 //! Puts the figure together: its rows with their states, its marks, and the arrows of the selected write.
 
-use super::describe::target;
 use super::marks::{self, Placed};
 use super::rows::{self, Folded};
 use super::state::States;
 use super::tree::Tree;
-use super::{Shown, by_directness, cause, effects, is_background, scope_of, unread_by, waiting};
+use super::{Shown, by_directness, cause, effects, scope_of, unread_by, waiting};
+use crate::change::{is_background, target};
 use crate::compare::{Decrypt, printable};
 use cluster::World;
 use indexmap::IndexMap;

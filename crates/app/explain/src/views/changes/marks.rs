@@ -4,7 +4,8 @@
 //! neighbour in the same row by its width. If that is too long, writes of a row that are close merge. Those of folded
 //! rows merge first, then those that look alike, and last any. The refusals of a row are always one mark.
 
-use super::{describe, is_requested};
+use super::is_requested;
+use crate::change::describe;
 use indexmap::{IndexMap, IndexSet};
 use protocol::explanation::changes::{Mark, Shape};
 use sim::journal::{Change, Effect};

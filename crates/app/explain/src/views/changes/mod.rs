@@ -8,7 +8,6 @@
 //! The journal has no values, so a diff reads them from the store. After a compaction the view can still say who wrote
 //! an old revision and why, but no longer what changed.
 
-pub(crate) mod describe;
 mod detail;
 mod figure;
 mod marks;
@@ -17,11 +16,11 @@ mod rows;
 mod state;
 mod tree;
 
-pub use describe::{describe, effect_name};
 pub use figure::figure;
 
 use self::state::States;
 use self::tree::Tree;
+use crate::change::{describe, is_background};
 use crate::compare::Decrypt;
 use cluster::World;
 use collect::CollectTree;
@@ -46,17 +45,6 @@ fn is_in(scope: Scope, change: &Change) -> bool {
         Scope::Command(id) => change.commands.contains(&id),
         Scope::Everything => true,
     }
-}
-
-/// Reports whether a change is of an Event, unless a command made it itself.
-fn is_event(change: &Change) -> bool {
-    change.cause.origin() != Origin::Command
-        && change.subject.object.borrow().as_ref().is_some_and(|object| object.kind == "Event")
-}
-
-/// Reports whether a change is of an Event, or is made at intervals, as the renewal of a lease is.
-pub(crate) fn is_background(change: &Change) -> bool {
-    is_event(change) || change.cause.origin() == Origin::Periodic
 }
 
 /// Reports whether a command asked for a change. The API server adds others to it, such as that of an address.

@@ -1,8 +1,8 @@
 //! What is stored now at the keys that a scope wrote.
 
-use super::describe::{describe, target};
 use super::refusals;
 use super::tree::{Node, Role, Tree};
+use crate::change::{describe, target};
 use crate::compare::Decrypt;
 use apimachinery::json::Json;
 use apimachinery::types::appsv1::{DaemonSet, Deployment};

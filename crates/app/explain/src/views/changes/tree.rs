@@ -1,6 +1,7 @@
 //! The objects that a scope wrote, each below the one that it belongs to.
 
-use super::{by_directness, cause, describe, is_background};
+use super::{by_directness, cause};
+use crate::change::{describe, is_background};
 use indexmap::IndexMap;
 use protocol::explanation::changes::Verb;
 use sim::Origin;

@@ -2,9 +2,9 @@
 
 pub mod versions;
 
+use crate::change::describe;
 use crate::compare::Values;
 use crate::store;
-use crate::views::changes::describe::describe;
 use cluster::{ApiServerSupervisor, World};
 use inspect::decode::value_prefix;
 use mvcc::{Row, Store};

@@ -4,7 +4,7 @@ mod cluster_events;
 
 use crate::payload::{self, Format};
 use crate::request_trace::{
-    full_target, is_discovery, outcome, read_back, renews_lease, server, written_row,
+    client_name, full_target, is_discovery, outcome, read_back, renews_lease, server, written_row,
 };
 use crate::{command, provenance, stage_source, steps};
 use cluster::World;
@@ -36,7 +36,7 @@ const FOLLOW_TIMEOUT: Duration = Duration::from_secs(30);
 pub struct RequestCache {
     /// The number of fields that each finished span changed.
     changed_fields: RefCell<IndexMap<SpanId, u32>>,
-    explanations: RefCell<IndexMap<TraceId, (crate::Progress, Explanation)>>,
+    explanations: RefCell<IndexMap<TraceId, (crate::explanation::Progress, Explanation)>>,
     summaries: command::SummaryCache,
     headlines: RefCell<Vec<(CommandVersion, Rc<CommandExplanation>)>>,
 }
@@ -166,7 +166,7 @@ impl RequestQueries<'_> {
     }
 
     fn explanation(&self, t: &TraceRecord, steps: &Steps) -> Explanation {
-        let progress = crate::Progress::of(self.world, t, steps);
+        let progress = crate::explanation::Progress::of(self.world, t, steps);
         let mut cached = self.cache.explanations.borrow_mut();
         let is_full = cached.len() > MAX_CACHED_EXPLANATIONS;
         cached.retain(|id, (at, _)| if *id == t.id { *at == progress } else { !is_full });
@@ -354,7 +354,7 @@ fn request_row(t: &TraceRecord, waiting: &[(TraceId, Stage)]) -> Request {
         client: t.client.clone(),
         run: t.run.as_ref().and_then(|run| run.id()),
         terminal: t.command.as_ref().and_then(|command| command.terminal),
-        sender: crate::client_name(t).to_owned(),
+        sender: client_name(t).to_owned(),
         server: server(t).map(str::to_owned),
         verb: t.request.verb().to_owned(),
         target: full_target(t),

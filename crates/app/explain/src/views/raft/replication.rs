@@ -218,7 +218,9 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<(UserWrite, Vec<Position
     let has_failed = request.outcome.as_ref().is_some_and(|status| status.failed);
     let changed_no_key = has_run && applied.is_none() && (has_failed || t.modifies == Modifies::Keys);
     let took_failure_branch = t.request.is_direct()
-        && crate::explain_outcome(&crate::walk::Walk::new(world.into(), t)).outcome.took_failure_branch();
+        && crate::explanation::explain_outcome(&crate::walk::Walk::new(world.into(), t))
+            .outcome
+            .took_failure_branch();
     Some((
         UserWrite { proposer, leader, changed_no_key, took_failure_branch, entry, state, holders, ..request },
         positions,

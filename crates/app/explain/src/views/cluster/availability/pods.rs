@@ -1,7 +1,8 @@
 //! Whether the controllers can create Pods.
 
 use super::{Situation, uncertain};
-use crate::views::changes::{describe, refusals};
+use crate::change::describe;
+use crate::views::changes::refusals;
 use protocol::explanation::changes::State;
 use protocol::query::availability::{Reason, Verdict};
 

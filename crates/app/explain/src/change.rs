@@ -11,7 +11,7 @@ const MAX_KEY: usize = 90;
 /// An owner's name of up to this many characters stays in the names of what it owns.
 const SHORT_OWNER: usize = 8;
 
-pub(super) fn target(subject: &Subject) -> Target {
+pub(crate) fn target(subject: &Subject) -> Target {
     let object = subject.object.borrow();
     // The API server's own records, such as its leases and bitmaps, have no name.
     let Some(ObjectName { kind, name, owner, .. }) = object.as_ref().filter(|object| !object.name.is_empty())
@@ -67,4 +67,15 @@ pub fn effect_name(effect: &Effect) -> Option<&'static str> {
         Effect::Delete => Some("delete"),
         Effect::Conflict { .. } | Effect::Refused(_) => None,
     }
+}
+
+/// Reports whether a change is of an Event, unless a command made it itself.
+pub(crate) fn is_event(change: &Change) -> bool {
+    change.cause.origin() != Origin::Command
+        && change.subject.object.borrow().as_ref().is_some_and(|object| object.kind == "Event")
+}
+
+/// Reports whether a change is of an Event, or is made at intervals, as the renewal of a lease is.
+pub(crate) fn is_background(change: &Change) -> bool {
+    is_event(change) || change.cause.origin() == Origin::Periodic
 }
