@@ -2,7 +2,7 @@
 
 use crate::action;
 use crate::advice;
-use crate::check_offer::{self, Finding};
+use crate::check_offer::{self, Finding, stuck};
 use crate::check_slips::{self, Slip};
 use crate::format::{Branch, Lesson, Obstacle, Step};
 use crate::lesson_session::LessonSession;
@@ -271,17 +271,6 @@ fn play_solution(
             }
         };
     Err(Finding { path, kind, message })
-}
-
-/// Describes what the current step waits for.
-pub(crate) fn stuck(player: &Player) -> String {
-    let state = player.engine.attempt().and_then(|attempt| Some(attempt.current()?.1));
-    let next = state.filter(|state| !state.is_broken()).and_then(|state| state.next_action());
-    let reason = check_offer::reason_unmet(player);
-    match next {
-        Some(index) => format!("stuck in step {}, goal {} is not met: {reason}", player.step(), index + 1),
-        None => format!("stuck in step {}: {reason}", player.step()),
-    }
 }
 
 /// Checks that the keys, fields, resources and files that steps refer to exist after the solution has been played.

@@ -63,6 +63,17 @@ pub fn reason_unmet(player: &Player) -> String {
     }
 }
 
+/// Describes what the current step waits for.
+pub fn stuck(player: &Player) -> String {
+    let state = player.engine.attempt().and_then(|attempt| Some(attempt.current()?.1));
+    let next = state.filter(|state| !state.is_broken()).and_then(|state| state.next_action());
+    let reason = reason_unmet(player);
+    match next {
+        Some(index) => format!("stuck in step {}, goal {} is not met: {reason}", player.step(), index + 1),
+        None => format!("stuck in step {}: {reason}", player.step()),
+    }
+}
+
 /// Plays the ordered actions of the step with this index, as far as they have a solution.
 ///
 /// # Errors

@@ -6,8 +6,7 @@
 
 use crate::action::{Kind, is_same_line};
 use crate::attempt::Attempt;
-use crate::check::stuck;
-use crate::check_offer::{check_request, check_result};
+use crate::check_offer::{check_request, check_result, stuck};
 use crate::moves::Move;
 use crate::player::{Player, STEP_TIMEOUT, is_broken, position};
 use crate::progress::has_failed;

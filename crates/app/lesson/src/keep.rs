@@ -3,7 +3,8 @@
 //! A broken condition is traced to the last input that changed the cluster. The learner can then go back to just before
 //! that input, instead of starting again.
 
-use crate::goal_scope::{GoalScope, Verdict, reads_store};
+use crate::goal_names::reads_store;
+use crate::goal_scope::{GoalScope, Verdict};
 use crate::markup::Text;
 use crate::reader::Node;
 use cel::Program;

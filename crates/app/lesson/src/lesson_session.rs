@@ -2,7 +2,6 @@
 
 use crate::attempt::Attempt;
 use crate::format::Lesson;
-use crate::player::Player;
 use crate::reader::Rules;
 use crate::render::about;
 use crate::variables::Variant;
@@ -14,7 +13,7 @@ use session::{CommandRecord, Session};
 
 /// A lesson's cluster and a learner's attempt at it, in the page, a replay or a check.
 pub struct LessonSession {
-    session: Session,
+    pub(crate) session: Session,
     /// `None` while the set-up is played, and in a scenario.
     attempt: Option<Box<Attempt>>,
     events: Vec<Event>,
@@ -58,32 +57,14 @@ impl LessonSession {
         })
     }
 
-    /// Starts the cluster of the lesson with this YAML, and plays its set-up.
-    ///
-    /// # Errors
-    /// Returns a message for the user if the lesson is invalid or its set-up fails.
-    pub fn boot(text: &str, variant: Variant) -> Result<LessonSession, String> {
-        let lesson = parse(text, variant)?;
-        let mut engine = LessonSession::without_attempt(lesson.config.clone())?;
-        for (path, text) in &lesson.files {
-            engine.session.world().write_file(path, text.as_bytes()).map_err(|e| format!("{path}: {e}"))?;
-        }
+    /// Ends the set-up, whose commands are not the learner's, and begins the attempt.
+    pub(crate) fn begin_attempt(&mut self, lesson: Lesson) {
         if !lesson.setup.is_empty() {
-            engine =
-                Player::set_up(engine, &lesson.setup).map_err(|reason| format!("setup: {reason}"))?.engine;
-            engine.failed_setup = engine.session.command_log().take_finished();
-            engine.failed_setup.retain(|command| command.status != Some(0));
-            engine.session.forget_commands();
+            self.failed_setup = self.session.command_log().take_finished();
+            self.failed_setup.retain(|command| command.status != Some(0));
+            self.session.forget_commands();
         }
-        engine.attempt = Some(Box::new(Attempt::new(lesson, &engine.session)));
-        Ok(engine)
-    }
-
-    /// Starts a lesson without metrics sampling, which only the page needs. Fails like [`Self::boot`].
-    pub fn headless(lesson: &str, variant: Variant) -> Result<LessonSession, String> {
-        let mut engine = LessonSession::boot(lesson, variant)?;
-        engine.session.disable_metrics();
-        Ok(engine)
+        self.attempt = Some(Box::new(Attempt::new(lesson, &self.session)));
     }
 
     /// Returns the underlying session.

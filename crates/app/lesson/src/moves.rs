@@ -281,7 +281,7 @@ impl Move {
             _ => {
                 node.allow_fields(&["wait", "timeout"]);
                 let (condition, timeout) = (value.program()?, node.get("timeout"));
-                if let Some(name) = crate::goal_scope::history_name(&condition) {
+                if let Some(name) = crate::goal_names::history_name(&condition) {
                     value.report(format!("can read only the cluster's current state, not {name}"));
                 }
                 let timeout = if timeout.is_missing() { WAIT_TIMEOUT } else { required_duration(&timeout)? };

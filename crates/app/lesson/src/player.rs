@@ -3,7 +3,7 @@
 use crate::action::Kind;
 use crate::attempt::Attempt;
 use crate::goal_scope::{Verdict, judge_now};
-use crate::lesson_session::LessonSession;
+use crate::lesson_session::{LessonSession, parse};
 use crate::moves::Move;
 use crate::pace::{Pace, READING};
 use crate::progress;
@@ -23,6 +23,33 @@ const SLICE: u64 = 50;
 const SETUP_TERMINALS: u32 = 1000;
 /// The time in which a write reaches the backend, in virtual nanoseconds.
 pub(crate) const BACKEND_PAUSE: u64 = 200_000_000;
+
+impl LessonSession {
+    /// Starts the cluster of the lesson with this YAML, and plays its set-up.
+    ///
+    /// # Errors
+    /// Returns a message for the user if the lesson is invalid or its set-up fails.
+    pub fn boot(text: &str, variant: Variant) -> Result<LessonSession, String> {
+        let lesson = parse(text, variant)?;
+        let mut engine = LessonSession::without_attempt(lesson.config.clone())?;
+        for (path, text) in &lesson.files {
+            engine.session.world().write_file(path, text.as_bytes()).map_err(|e| format!("{path}: {e}"))?;
+        }
+        if !lesson.setup.is_empty() {
+            engine =
+                Player::set_up(engine, &lesson.setup).map_err(|reason| format!("setup: {reason}"))?.engine;
+        }
+        engine.begin_attempt(lesson);
+        Ok(engine)
+    }
+
+    /// Starts a lesson without metrics sampling, which only the page needs. Fails like [`Self::boot`].
+    pub fn headless(lesson: &str, variant: Variant) -> Result<LessonSession, String> {
+        let mut engine = LessonSession::boot(lesson, variant)?;
+        engine.session.disable_metrics();
+        Ok(engine)
+    }
+}
 
 /// A scripted learner.
 pub struct Player {

@@ -267,7 +267,7 @@ impl<'a> Node<'a> {
 
     /// Reports an undefined name in `program`.
     fn check_names(&self, program: &Program) {
-        if let Some(name) = crate::goal_scope::undefined_name(program) {
+        if let Some(name) = crate::goal_names::undefined_name(program) {
             self.report(format!("undefined name: {name}"));
         }
     }

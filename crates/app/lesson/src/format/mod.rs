@@ -1,5 +1,7 @@
 //! The lesson file format: one YAML document. See `docs/reference/LESSONS.md`.
 
+mod strict;
+
 use crate::action::{Action, Kind};
 use crate::advice::Advice;
 use crate::evidence::Evidence;
@@ -7,7 +9,6 @@ use crate::keep::Keep;
 use crate::markup::Text;
 use crate::moves::{self, Move};
 use crate::reader::{Diagnostics, Node, Rules};
-use crate::strict;
 use crate::variables::{self, Variable, Variant};
 use crate::view::{ViewSelection, view};
 use apimachinery::json;

@@ -1,7 +1,7 @@
 //! The rules for the structure of a built-in lesson or challenge. Those for single fields are where they are read.
 
+use super::{Lesson, Step};
 use crate::action::{Action, Kind};
-use crate::format::{Lesson, Step};
 use crate::moves::Move;
 use crate::reader::Node;
 use protocol::lesson::Track;
