@@ -3,7 +3,7 @@
 //! Removing a key loses every value that needs it. So the encrypted values under every etcd prefix are counted, and no
 //! key is reported as unneeded while it is unknown which key some value needs.
 
-use crate::export::Past;
+use crate::past::Past;
 use crate::{Backup, Selection, State};
 use apimachinery::catalog;
 use indexmap::IndexMap;

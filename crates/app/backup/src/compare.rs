@@ -3,8 +3,8 @@
 //! Equal revision numbers do not prove equal values, because a restored cluster uses them again. So the first pass
 //! hashes every value, and the second decodes only those that differ.
 
-use crate::export::Past;
 use crate::file::batches;
+use crate::past::Past;
 use crate::{Entry, Selection, State};
 use apimachinery::json::Json;
 use apimachinery::types::corev1::Namespace;

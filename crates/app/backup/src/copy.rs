@@ -3,7 +3,7 @@
 //! The copy has no old revisions, so it takes memory for the live data only. Keys keep their revisions, versions and
 //! leases. Members, alarms and etcd's users belong to the cluster that the file came from, and are left behind.
 
-use crate::export::Past;
+use crate::past::Past;
 use crate::startup::Settings;
 use crate::{Selection, State};
 use apimachinery::json::Json;
@@ -13,10 +13,13 @@ use apimachinery::types::apiregistrationv1::APIService;
 use apimachinery::types::corev1::RangeAllocation;
 use apimachinery::types::metav1::ObjectMeta;
 use apimachinery::types::networkingv1::ServiceCIDR;
+use bytes::Bytes;
+use cluster::World;
 use indexmap::IndexMap;
 use inspect::database::Row;
 use mvcc::backend::meta;
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
+use protocol::Config;
 use protocol::backup::{Failure, Gap, Startup, ValueError};
 use std::rc::Rc;
 use wire::Message;
@@ -29,6 +32,11 @@ const LASTING_TTL: i64 = 10 * 365 * 24 * 3600;
 const RECENT: usize = 1000;
 /// The number of rows in each commit to the copy.
 const COMMIT: usize = 10_000;
+/// What keeps the objects as they are. A webhook has no server here, and would reject even the API server's own writes.
+const APISERVER_FLAGS: &str = "--watch-cache=false --etcd-compaction-interval=0 \
+    --disable-admission-plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook";
+/// etcd's default quota in bytes.
+const DEFAULT_QUOTA: u64 = 2 << 30;
 
 /// What to copy.
 #[derive(Clone, Debug, Default)]
@@ -47,6 +55,50 @@ pub struct ClusterCopy {
     pub database: Backend,
     /// Everything else.
     pub settings: Settings,
+}
+
+impl ClusterCopy {
+    /// Serializes the copy for another instance of this build: a bbolt file, the settings, and their length as a
+    /// little-endian u32.
+    pub fn into_bytes(self) -> Vec<u8> {
+        let (mut parts, settings) = (self.database.database().snapshot(), protocol::encode(&self.settings));
+        parts.push([&settings[..], &(settings.len() as u32).to_le_bytes()].concat().into());
+        parts.concat()
+    }
+
+    /// Reads the result of [`Self::into_bytes`].
+    pub fn from_bytes(mut file: Bytes) -> Result<Self, String> {
+        let length = file.last_chunk().map(|length| u32::from_le_bytes(*length) as usize);
+        let end =
+            length.and_then(|length| (file.len() - 4).checked_sub(length)).ok_or("the copy is truncated")?;
+        let settings = file.split_off(end);
+        let settings = protocol::decode(&settings[..settings.len() - 4])?;
+        Ok(Self { database: mvcc::Backend::open(&file).map_err(|e| e.to_string())?, settings })
+    }
+
+    /// Boots a cluster on the copy. The file's settings come before those of `config`, which therefore win, and the
+    /// clock starts at the later of their dates.
+    ///
+    /// # Errors
+    /// A message for the user if the configuration is invalid.
+    pub fn boot(&self, config: Config) -> Result<World, String> {
+        let Settings { start_date, apiserver_flags, encryption, .. } = &self.settings;
+        let flags = apiserver_flags.as_ref().map(|flags| flags.join(" "));
+        let quota = DEFAULT_QUOTA.max(2 * self.database.size());
+        let config = Config {
+            kube: config.kube && flags.is_some(),
+            start_date: config.start_date.max(*start_date),
+            encryption: encryption.clone(),
+            apiserver_flags: format!(
+                "{APISERVER_FLAGS} {} {}",
+                flags.unwrap_or_default(),
+                config.apiserver_flags
+            ),
+            etcd_flags: format!("--quota-backend-bytes={quota} {}", config.etcd_flags),
+            ..config
+        };
+        World::boot_on(config, &self.database)
+    }
 }
 
 impl State<'_> {

@@ -17,6 +17,7 @@ mod compare;
 mod copy;
 mod export;
 mod file;
+mod past;
 mod startup;
 mod state;
 

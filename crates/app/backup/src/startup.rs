@@ -1,20 +1,14 @@
-//! Configures a cluster for a copy of a backup, and reports what starting it has changed.
+//! The settings of a cluster that starts on a copy of a backup, and what starting it has changed.
 
 use bytes::Bytes;
 use cluster::World;
 use inspect::database::Classifier;
-use protocol::Config;
 use protocol::backup::{Gap, Startup, WriteKind};
 use serde::{Deserialize, Serialize};
 use sim::Duration;
 
 /// How long the API server's loops get for their first round after it has become ready, in virtual time.
 const FIRST_ROUND: Duration = Duration::from_secs(1);
-/// What keeps the objects as they are. A webhook has no server here, and would reject even the API server's own writes.
-const APISERVER_FLAGS: &str = "--watch-cache=false --etcd-compaction-interval=0 \
-    --disable-admission-plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook";
-/// etcd's default quota in bytes.
-const DEFAULT_QUOTA: u64 = 2 << 30;
 
 /// What a cluster needs to know about a [`crate::ClusterCopy`] other than its rows.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -28,50 +22,6 @@ pub struct Settings {
     pub(crate) encryption: Option<String>,
     /// Each resource, with one of its keys and its number of objects.
     pub(crate) resources: Vec<(String, Vec<u8>, u64)>,
-}
-
-impl crate::ClusterCopy {
-    /// Serializes the copy for another instance of this build: a bbolt file, the settings, and their length as a
-    /// little-endian u32.
-    pub fn into_bytes(self) -> Vec<u8> {
-        let (mut parts, settings) = (self.database.database().snapshot(), protocol::encode(&self.settings));
-        parts.push([&settings[..], &(settings.len() as u32).to_le_bytes()].concat().into());
-        parts.concat()
-    }
-
-    /// Reads the result of [`Self::into_bytes`].
-    pub fn from_bytes(mut file: Bytes) -> Result<Self, String> {
-        let length = file.last_chunk().map(|length| u32::from_le_bytes(*length) as usize);
-        let end =
-            length.and_then(|length| (file.len() - 4).checked_sub(length)).ok_or("the copy is truncated")?;
-        let settings = file.split_off(end);
-        let settings = protocol::decode(&settings[..settings.len() - 4])?;
-        Ok(Self { database: mvcc::Backend::open(&file).map_err(|e| e.to_string())?, settings })
-    }
-
-    /// Boots a cluster on the copy. The file's settings come before those of `config`, which therefore win, and the
-    /// clock starts at the later of their dates.
-    ///
-    /// # Errors
-    /// A message for the user if the configuration is invalid.
-    pub fn boot(&self, config: Config) -> Result<World, String> {
-        let Settings { start_date, apiserver_flags, encryption, .. } = &self.settings;
-        let flags = apiserver_flags.as_ref().map(|flags| flags.join(" "));
-        let quota = DEFAULT_QUOTA.max(2 * self.database.size());
-        let config = Config {
-            kube: config.kube && flags.is_some(),
-            start_date: config.start_date.max(*start_date),
-            encryption: encryption.clone(),
-            apiserver_flags: format!(
-                "{APISERVER_FLAGS} {} {}",
-                flags.unwrap_or_default(),
-                config.apiserver_flags
-            ),
-            etcd_flags: format!("--quota-backend-bytes={quota} {}", config.etcd_flags),
-            ..config
-        };
-        World::boot_on(config, &self.database)
-    }
 }
 
 impl Settings {

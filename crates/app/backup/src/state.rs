@@ -1,13 +1,14 @@
 //! The keys of a backup at one revision, and how the user selects some of them.
 
 use crate::Backup;
-use crate::export::Past;
+use crate::past::{Past, compacted};
 use apimachinery::catalog;
 use apimachinery::types::OrZero;
 use indexmap::IndexMap;
 use inspect::database::{Classifier, Group, History, Row};
 use inspect::snapshot::{Decrypter, LookupError};
-use protocol::backup::Identity;
+use protocol::backup::{Identity, ValueError};
+use wire::mvccpb::KeyValue;
 
 /// A key with its last value at or before a revision.
 #[derive(Clone, Copy)]
@@ -147,5 +148,28 @@ impl<'a> State<'a> {
     pub(crate) fn root(&self) -> Option<&'a [u8]> {
         let keys = self.backup.snapshot.model.index().histories(b"").map(|history| history.key);
         keys.filter(|key| key.ends_with(b"/namespaces/kube-system")).find_map(|key| self.group(key).root)
+    }
+}
+
+impl Past for State<'_> {
+    fn classifier(&self) -> &Classifier<'_> {
+        &self.classifier
+    }
+
+    fn decrypter(&self) -> &Decrypter {
+        self.decrypter
+    }
+
+    fn put_at(&self, key: &[u8], at: i64) -> Option<i64> {
+        Some(self.find(key)?.history.put_at(Some(at))?.revision)
+    }
+
+    fn last_put(&self, key: &[u8]) -> Option<i64> {
+        Some(self.find(key)?.put?.revision)
+    }
+
+    async fn read(&self, key: &[u8], at: i64) -> Result<KeyValue, ValueError> {
+        let row = self.find(key).and_then(|entry| entry.history.put_at(Some(at)));
+        self.backup.read(row.ok_or_else(compacted)?).await
     }
 }

@@ -6,12 +6,10 @@
 mod clean;
 mod omit;
 mod order;
-mod past;
 mod undelete;
 
-pub(crate) use past::Past;
-
 use crate::file::batches;
+use crate::past::{self, Past};
 use crate::{Entry, Selection, State};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;

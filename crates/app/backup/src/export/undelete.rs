@@ -3,7 +3,7 @@
 //! Its last value shows it dying: its finalizers are gone, a Pod has stopped, and a Job whose Pod was stopped first
 //! seems to have finished.
 
-use super::Past;
+use crate::past::Past;
 use apimachinery::types::metav1::ObjectMeta;
 
 /// Returns the revision of the last put from before the object or its namespace became terminating, as far as that is

@@ -1,6 +1,5 @@
 //! Reads the earlier values of keys, from a file or from a running member's store.
 
-use crate::State;
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::json::Json;
 use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
@@ -60,35 +59,12 @@ pub(crate) trait Past {
 }
 
 /// The error for a value that a compaction has dropped.
-pub(super) fn compacted() -> ValueError {
+pub(crate) fn compacted() -> ValueError {
     ValueError::Invalid("its last value has been compacted".to_owned())
 }
 
-impl Past for State<'_> {
-    fn classifier(&self) -> &Classifier<'_> {
-        &self.classifier
-    }
-
-    fn decrypter(&self) -> &Decrypter {
-        self.decrypter
-    }
-
-    fn put_at(&self, key: &[u8], at: i64) -> Option<i64> {
-        Some(self.find(key)?.history.put_at(Some(at))?.revision)
-    }
-
-    fn last_put(&self, key: &[u8]) -> Option<i64> {
-        Some(self.find(key)?.put?.revision)
-    }
-
-    async fn read(&self, key: &[u8], at: i64) -> Result<KeyValue, ValueError> {
-        let row = self.find(key).and_then(|entry| entry.history.put_at(Some(at)));
-        self.backup.read(row.ok_or_else(compacted)?).await
-    }
-}
-
 /// A member's store, with the keys of an API server.
-pub(super) struct Running<'a> {
+pub(crate) struct Running<'a> {
     store: &'a Store,
     decrypt: Decrypt<'a>,
     classifier: Classifier<'a>,
@@ -97,7 +73,7 @@ pub(super) struct Running<'a> {
 }
 
 impl<'a> Running<'a> {
-    pub(super) fn new(store: &'a Store, decrypt: Decrypt<'a>) -> Running<'a> {
+    pub(crate) fn new(store: &'a Store, decrypt: Decrypt<'a>) -> Running<'a> {
         let all = explain::store::prefix_range("");
         let roots = store.key_indexes(&all).filter_map(|(key, _)| {
             key.strip_suffix(b"namespaces/kube-system").filter(|root| root.ends_with(b"/"))
