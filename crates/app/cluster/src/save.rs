@@ -7,7 +7,7 @@
 //! Integers are little-endian. A file's name is `disk/PROCESS/FILE` or `files/PATH`. Only the current
 //! version is read: raise it when the layout, or the meaning of a saved file, changes.
 
-use crate::upgrade::Releases;
+use crate::releases::Releases;
 use bytes::Bytes;
 use cluster_types::Config;
 use serde::{Deserialize, Serialize};

@@ -2,39 +2,12 @@
 //! would: its manifests get the new images, and lose the flags that no longer exist. Its data is not touched.
 
 use crate::SavedCluster;
+use crate::releases::Releases;
 use apimachinery::catalog::Gvk;
 use apimachinery::types::corev1::Pod;
 use apimachinery::yaml;
 use cluster_types::Config;
 use cluster_types::status::Replacement;
-use serde::{Deserialize, Serialize};
-use upstream::{ETCD, KUBERNETES};
-
-/// The versions of a cluster's programs, such as `3.7.5`. The default is what is modelled.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Releases {
-    kubernetes: String,
-    etcd: String,
-}
-
-impl Default for Releases {
-    fn default() -> Releases {
-        Releases { kubernetes: KUBERNETES.to_string(), etcd: ETCD.to_string() }
-    }
-}
-
-impl Releases {
-    /// Returns those of etcdscope 0.1.0 and 0.2.0, which did not save them.
-    pub(crate) fn first() -> Releases {
-        Releases { kubernetes: "1.36.2".into(), etcd: "3.6.14".into() }
-    }
-
-    fn images(&self) -> [String; 4] {
-        let image = |program| format!("registry.k8s.io/kube-{program}:v{}", self.kubernetes);
-        let etcd = format!("registry.k8s.io/etcd:{}-0", self.etcd);
-        [etcd, image("apiserver"), image("controller-manager"), image("scheduler")]
-    }
-}
 
 /// Translates an argument of an earlier release, as [`etcd_server::successor`] does.
 type Successor = fn(&str) -> Option<String>;

@@ -470,7 +470,7 @@ impl World {
             .collect();
         SavedCluster {
             config: self.config.clone(),
-            releases: crate::upgrade::Releases::default(),
+            releases: crate::releases::Releases::default(),
             now: self.sim.now(),
             disks,
             files: self.fs.export(),
