@@ -4,7 +4,7 @@ use protocol::explanation::call::{Delivery, Edit, EtcdCall, Reached, Reply};
 use protocol::format_size;
 use trace::{Finding, Turn};
 
-use crate::outcome::{first_line, shorten};
+use crate::excerpt::{first_line, shorten};
 use crate::{T, msg, num, say};
 
 /// Returns what came of some calls. Members with the same result share a sentence, and failures come first.

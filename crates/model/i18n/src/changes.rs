@@ -6,8 +6,8 @@ use protocol::explanation::changes::{
 };
 use trace::{Obstacle, Origin};
 
+use crate::excerpt::shorten;
 use crate::headline::{Headline, Tone};
-use crate::outcome::shorten;
 use crate::{Lang, Msg, T, msg, num, say, vars};
 
 fn count(t: T, key: Msg<vars::N>, n: usize) -> String {

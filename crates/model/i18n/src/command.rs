@@ -8,7 +8,8 @@ use protocol::explanation::{Change, Explanation, Outcome};
 use trace::{DryRun, Finding, Gap, InputFault, Negative, ObjectResult};
 
 use crate::conclusion::Conclusion;
-use crate::outcome::{self, first_line, shorten, source};
+use crate::excerpt::{first_line, shorten};
+use crate::outcome::{self, source};
 use crate::{Msg, T, call, msg, num, say, vars};
 
 fn count(n: usize) -> String {

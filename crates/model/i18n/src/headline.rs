@@ -14,6 +14,7 @@ use protocol::query::versions::Versions;
 use protocol::query::watch_cache::{Cache, CachedWrite};
 use protocol::query::{DataSource, Form, Keys, Member, Staleness, StoreCopy, StoredRow, Value};
 
+pub use crate::tone::Tone;
 use crate::{T, msg, num, say, size};
 
 /// What a view says first.
@@ -27,21 +28,6 @@ pub struct Headline {
     pub rest: String,
     /// Whose data it is; can be empty.
     pub source: String,
-}
-
-/// The kind of a headline.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
-    /// All is well.
-    Plain,
-    /// Something needs attention.
-    Warning,
-    /// Something has failed.
-    Failure,
-    /// The data may be out of date.
-    Stale,
-    /// The members that have the data are not running.
-    Unknown,
 }
 
 /// The bytes of a field's value.

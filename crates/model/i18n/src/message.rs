@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::marker::PhantomData;
 use std::sync::LazyLock;
 
-use crate::T;
+use crate::{Lang, num};
 
 /// A constant for each key of the locale files: `rotate.no-leader` is `ROTATE_NO_LEADER`.
 pub mod msg {
@@ -69,7 +69,28 @@ pub fn variables<V: Variables>(_: Msg<V>) -> V {
     V::NAMES
 }
 
+/// The texts of one language.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct T(pub Lang);
+
 impl T {
+    /// Joins sentences, leaving out empty ones. Japanese has no space between them.
+    pub fn join(self, sentences: &[&str]) -> String {
+        let sentences: Vec<_> = sentences.iter().copied().filter(|sentence| !sentence.is_empty()).collect();
+        sentences.join(if self.0 == Lang::Ja { "" } else { " " })
+    }
+
+    /// Lists the first few names, and counts the rest.
+    pub fn list(self, names: &[impl AsRef<str>]) -> String {
+        const SHOWN: usize = 3;
+        let first: Vec<_> = names.iter().take(SHOWN).map(AsRef::as_ref).collect();
+        let first = first.join(if self.0 == Lang::Ja { "、" } else { ", " });
+        match names.len().saturating_sub(SHOWN) {
+            0 => first,
+            more => crate::say!(self, msg::LIST_MORE, names = first, n = num(more as u64)),
+        }
+    }
+
     /// Returns a text that has no variables. For the others, see [`say!`](crate::say).
     pub fn s(self, message: Msg) -> &'static str {
         self.text(message.index)
@@ -149,7 +170,6 @@ fn fill(text: &str, arguments: &[Argument]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Lang;
 
     #[test]
     fn variables_and_plurals() {

@@ -6,33 +6,12 @@ use protocol::explanation::{
 };
 use trace::Phase;
 
+use crate::excerpt::{MAX_MESSAGE, shorten};
 use crate::{Msg, T, msg, num, say, vars};
-
-/// The number of characters of an error message that the line includes.
-const MAX_MESSAGE: usize = 160;
-/// The number of characters of a name or a key that a sentence includes.
-const MAX_NAME: usize = 90;
 
 /// Names what a request is about: an object, a collection, a key, a command or a URL.
 pub fn subject(subject: &Subject) -> String {
     shorten(&full_subject(subject))
-}
-
-/// Cuts a name or a key to the length that a sentence has space for.
-pub(crate) fn shorten(name: &str) -> String {
-    name.char_indices().nth(MAX_NAME).map_or_else(|| name.to_owned(), |(end, _)| format!("{}…", &name[..end]))
-}
-
-/// Returns the start of an error.
-pub(crate) fn first_line(error: &str) -> String {
-    let first = error.lines().next().unwrap_or_default();
-    // kubectl apply describes the object on the lines between, and ends with the cause.
-    let is_lead_in = first.starts_with("error when ") && first.ends_with(':');
-    let line = error.lines().next_back().filter(|_| is_lead_in).unwrap_or(first);
-    let line = line.strip_prefix("error: ").unwrap_or(line);
-    line.char_indices()
-        .nth(MAX_MESSAGE)
-        .map_or_else(|| line.to_owned(), |(end, _)| format!("{}…", &line[..end]))
 }
 
 fn full_subject(subject: &Subject) -> String {

@@ -4,7 +4,7 @@ use predict::network::{Network, Outlook};
 use protocol::query::Cluster;
 use protocol::query::raft::{UserWrite, WriteState};
 
-use crate::headline::Tone;
+use crate::tone::Tone;
 use crate::{Msg, T, msg, num, say};
 
 /// Says how far a write has come, without a full stop. The tone is a failure if it is lost, or will be.

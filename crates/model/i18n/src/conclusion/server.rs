@@ -9,6 +9,7 @@ use protocol::query::Form;
 use trace::{CachePart, Phase, ProviderResult, ReadSource, RouteReason};
 
 use super::{Conclusion, format_name};
+use crate::excerpt::shorten;
 use crate::{Msg, T, msg, num, outcome, say, vars};
 
 fn count(n: usize) -> String {
@@ -20,7 +21,7 @@ pub(super) fn request(t: T, e: &Explanation, request: &RequestSummary) -> Conclu
     if let (Subject::Object(_, object), Some(prefix)) = (&e.subject, &request.generate_name) {
         return Conclusion::new(
             say!(t, msg::CONCLUSION_REQUEST_GENERATE, method = request.method, kind = object.kind),
-            say!(t, msg::CONCLUSION_REQUEST_GENERATE_REST, prefix = outcome::shorten(prefix)),
+            say!(t, msg::CONCLUSION_REQUEST_GENERATE_REST, prefix = shorten(prefix)),
         );
     }
     let creates =
@@ -135,7 +136,7 @@ pub(super) fn admission(
 
 pub(super) fn key(t: T, key: &KeySummary) -> Conclusion {
     Conclusion::new(
-        say!(t, msg::CONCLUSION_KEY, key = outcome::shorten(&key.key)),
+        say!(t, msg::CONCLUSION_KEY, key = shorten(&key.key)),
         say!(t, msg::CONCLUSION_KEY_REST, n = key.key.len()),
     )
 }

@@ -1,0 +1,38 @@
+//! The languages of the page.
+
+/// A language of the page; the three are equals.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Lang {
+    #[default]
+    En,
+    Ko,
+    Ja,
+}
+
+impl Lang {
+    pub const ALL: [Lang; 3] = [Lang::En, Lang::Ko, Lang::Ja];
+
+    /// The BCP 47 tag.
+    pub fn tag(self) -> &'static str {
+        match self {
+            Lang::En => "en",
+            Lang::Ko => "ko",
+            Lang::Ja => "ja",
+        }
+    }
+
+    /// Its own name for itself.
+    pub fn own_name(self) -> &'static str {
+        match self {
+            Lang::En => "English",
+            Lang::Ko => "한국어",
+            Lang::Ja => "日本語",
+        }
+    }
+
+    /// The language of a tag such as `ja-JP`.
+    pub fn from_tag(tag: &str) -> Option<Lang> {
+        let main = tag.split('-').next().unwrap_or("");
+        Lang::ALL.into_iter().find(|lang| lang.tag() == main)
+    }
+}
