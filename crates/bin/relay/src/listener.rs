@@ -6,6 +6,7 @@ use hyper::server::conn::{http1, http2};
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use protocol::external::{Message, Reply, Server};
+use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite};
@@ -23,6 +24,14 @@ const BUFFER: u32 = 64 << 10;
 pub const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 /// The pause after `accept` fails, which it does while there is no free file descriptor.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
+
+/// Listens on a loopback port. With 0, the system chooses one.
+pub async fn bind(port: u32) -> std::io::Result<(TcpListener, SocketAddr)> {
+    let port = u16::try_from(port).map_err(|_| std::io::Error::other("the highest port is 65535"))?;
+    let socket = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await?;
+    let address = socket.local_addr()?;
+    Ok((socket, address))
+}
 
 /// Serves a port forever.
 pub async fn accept<F: Future<Output = ()> + Send + 'static>(

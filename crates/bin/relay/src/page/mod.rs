@@ -57,7 +57,7 @@ impl Page {
         let index = dir.join(files::INDEX);
         files::read(&index).map_err(|error| Error::File(index, error))?;
         let (socket, address) =
-            crate::bind(port.into()).await.map_err(|error| Error::Listen(port.into(), error))?;
+            listener::bind(port.into()).await.map_err(|error| Error::Listen(port.into(), error))?;
         let host = address.to_string().trim_end_matches(":80").to_owned();
         let (admission, tabs) = Admission::new().map_err(Error::Token)?;
         let link = format!("http://{host}/#connect={}", admission.token);
