@@ -1,15 +1,15 @@
 //! Every revision has a writer and its causes, and the Changes view agrees with them.
 
-use crate::Verdict;
 use crate::history::History;
 use crate::outcome::is_marked;
+use crate::verdict::Verdict;
 use explain::Context;
 use i18n::headline::Headline;
 use i18n::{Lang, T, changes as words};
 use protocol::explanation::Outcome;
 use protocol::explanation::changes::{Changes, Focus, Scope, Selection, Space, Verb};
 use sim::Origin;
-use sim::journal::{Change, Effect, Records};
+use sim::journal::{Change, Records};
 use trace::{Attribute, Stage, find};
 
 /// The number of revisions and of watch events that were checked, and the violations.
@@ -50,13 +50,6 @@ pub fn check(context: Context, history: &History) -> Checked {
         checked.violations.extend(verdicts.filter_map(Result::err).map(|e| format!("{e} | {scope:?}")));
     }
     checked
-}
-
-/// Reports whether the journal has a row of a store.
-pub fn is_attributed(journal: &Records, revision: i64, row: &mvcc::Row) -> bool {
-    let size = row.kv.value.len() as u32;
-    let effect = if row.tombstone { Effect::Delete } else { Effect::Put { version: row.kv.version, size } };
-    journal.at(revision).any(|change| change.subject.key == row.kv.key && change.effect == effect)
 }
 
 /// Checks that an object that is said to be marked for deletion was stored with the mark, unless it is encrypted.

@@ -1,6 +1,6 @@
 //! The figure of Changes agrees with the journal and with the store.
 
-use crate::Verdict;
+use crate::verdict::Verdict;
 use cluster::World;
 use protocol::explanation::changes::{Changes, Figure, Objects, Row, Scope, Shape, Space, State};
 use sim::journal::{Change, Records};

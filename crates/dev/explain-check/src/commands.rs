@@ -1,6 +1,6 @@
 //! A command's explanation agrees with its exit status, with what it printed, and with the traces and the journal.
 
-use crate::Verdict;
+use crate::verdict::Verdict;
 use apimachinery::json::{Json, PathElem, append_path};
 use cluster::World;
 use explain::command::{self, SummaryCache};

@@ -1,11 +1,11 @@
 //! A copy of every revision and applied log entry, which outlasts compactions, crashes and restores.
 
-use crate::causes::is_attributed;
 use bytes::Bytes;
 use explain::Context;
 use mvcc::{Revision, Row};
 use sim::Ctx;
 use sim::history::{HistoryId, Position};
+use sim::journal::{Effect, Records};
 use std::collections::BTreeMap;
 
 /// One revision in one member's store.
@@ -120,4 +120,11 @@ impl History {
         let rows = own.flat_map(|write| &write.rows);
         rows.filter(|row| row.kv.key == key).last()
     }
+}
+
+/// Reports whether the journal has a row of a store.
+fn is_attributed(journal: &Records, revision: i64, row: &Row) -> bool {
+    let size = row.kv.value.len() as u32;
+    let effect = if row.tombstone { Effect::Delete } else { Effect::Put { version: row.kv.version, size } };
+    journal.at(revision).any(|change| change.subject.key == row.kv.key && change.effect == effect)
 }

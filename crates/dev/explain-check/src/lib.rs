@@ -13,14 +13,8 @@
 
 #![warn(missing_docs)]
 
-/// Returns the formatted violation unless the condition holds.
-macro_rules! ensure {
-    ($condition:expr, $($violation:tt)+) => {
-        if !$condition {
-            return Err(format!($($violation)+));
-        }
-    };
-}
+#[macro_use]
+mod verdict;
 
 mod case;
 mod causes;
@@ -47,9 +41,6 @@ use history::History;
 use protocol::ViewKind;
 use protocol::explanation::Explanation;
 use sim::{Duration, TraceId, TraceRecord};
-
-/// The result of a check. The error describes the violation.
-type Verdict = Result<(), String>;
 
 /// The requests to check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,8 @@
 //! The outcome agrees with the store and with the response.
 
+use crate::case::Case;
 use crate::history::Write;
-use crate::{Case, Verdict};
+use crate::verdict::Verdict;
 use apimachinery::json::Json;
 use inspect::decode::object_json;
 use protocol::explanation::{Action, Change, Failure, NoWrite, Outcome, Source, Subject};

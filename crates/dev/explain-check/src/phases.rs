@@ -1,6 +1,7 @@
 //! The steps run forwards and finish, and each phase's state is backed by the trace.
 
-use crate::{Case, Verdict};
+use crate::case::Case;
+use crate::verdict::Verdict;
 use protocol::explanation::{Failure, Outcome, PhaseReport, PhaseState};
 use protocol::query::RequestStep;
 use sim::{Duration, SpanId};

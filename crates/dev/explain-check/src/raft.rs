@@ -1,6 +1,7 @@
 //! Only the leader of a term sends entries and heartbeats, followers address it, and the logs hold what is claimed.
 
-use crate::{Case, Verdict};
+use crate::case::Case;
+use crate::verdict::Verdict;
 use protocol::explanation::{
     Condition, Endpoint, Message, MessageKind, NodeKind, Outcome, ReplicateSummary, Sequence, Summary,
 };

@@ -1,7 +1,8 @@
 //! The keys, rows, sizes and counts in the summaries are those of the store and of the response.
 
+use crate::case::Case;
 use crate::history::Write;
-use crate::{Case, Verdict};
+use crate::verdict::Verdict;
 use apimachinery::json::Json;
 use inspect::decode::object_json;
 use inspect::provenance::leaves;

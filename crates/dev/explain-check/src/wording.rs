@@ -1,6 +1,7 @@
 //! Every sentence is complete in three languages, and its numbers and names are those of the trace.
 
-use crate::{Case, Verdict};
+use crate::case::Case;
+use crate::verdict::Verdict;
 use i18n::{Lang, T, conclusion};
 use protocol::explanation::{PhaseState, Summary};
 use std::collections::BTreeSet;

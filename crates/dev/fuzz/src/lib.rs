@@ -10,6 +10,7 @@ mod encryption_config;
 mod etcd;
 mod external;
 mod framing;
+mod invariants;
 mod lesson;
 mod replay;
 mod saved_cluster;

@@ -63,7 +63,7 @@ fn aliases_of_a_long_scalar_are_limited() {
 #[test]
 fn hexadecimal_keys_are_printed_as_yaml() {
     let members = (0..100).map(|n| (format!("{:x}", n * 7919), Json::Int(n)));
-    crate::yaml::assert_round_trip(&Json::Obj(members.collect()));
+    crate::invariants::assert_yaml_round_trip(&Json::Obj(members.collect()));
 }
 
 #[test]

@@ -1,12 +1,12 @@
 //! Stored values, as the decoder reads them. The mode selects a provider that first encrypts the input, or none.
 
 use crate::encryption_config::{self, CONFIG, KEY};
-use crate::{framing, yaml};
-use apimachinery::codec::{base64_decode, base64_encode, cbor, proto};
+use crate::framing;
+use crate::invariants::{assert_ranges, assert_round_trips};
+use apimachinery::codec::{base64_decode, base64_encode, cbor};
 use apimachinery::json::Json;
 use encryption::TransformerMap;
-use inspect::decode::{decode_input, load_transformers, object_json};
-use protocol::query::Value;
+use inspect::decode::{decode_input, load_transformers};
 
 const STORED: &str = include_str!("../../../../tests/golden/manifests/stored.jsonl");
 /// The resource whose first provider each mode uses: identity, aescbc, aesgcm and secretbox.
@@ -30,54 +30,6 @@ pub fn run(data: &[u8]) {
 
 fn encrypt(transformers: &TransformerMap, mode: usize, plain: &[u8]) -> Vec<u8> {
     encryption_config::encrypt(&transformers.lookup("", RESOURCES[mode]), plain)
-}
-
-/// Checks that every byte range is within its layer and refers to a field.
-pub fn assert_ranges(value: &Value) {
-    for layer in &value.layers {
-        let marks = layer.marks.iter().map(|mark| (mark.start, mark.end));
-        for (start, end) in marks.chain(layer.parts.iter().map(|part| (part.start, part.end))) {
-            assert!(
-                start <= end && end <= layer.total,
-                "{start}..{end} of {} in {}",
-                layer.total,
-                layer.name
-            );
-        }
-        assert!(layer.marks.iter().all(|mark| (mark.field as usize) < value.fields.len()));
-        assert!(layer.outline.is_sorted_by_key(|node| node.range.start));
-    }
-}
-
-/// Checks that a plaintext value, if it can be decoded, is read back from each encoding.
-pub fn assert_round_trips(plain: &[u8]) {
-    let decoded = proto::decode(plain);
-    assert_eq!(proto::check(plain).is_ok(), decoded.is_ok(), "the fast check agrees with the decoder");
-    if let Ok((gvk, object)) = decoded {
-        let encoded = proto::encode(&gvk, &object);
-        let (gvk, object) = proto::decode(&encoded).expect("an encoded object can be decoded");
-        assert_eq!(proto::encode(&gvk, &object), encoded);
-    }
-    if let Ok(Some(object @ Json::Obj(_))) = object_json(plain) {
-        assert_eq!(cbor::decode(&cbor::encode(&object)).as_ref(), Ok(&object));
-        let text = object.to_text();
-        assert!(Json::parse(text.as_bytes()).is_ok_and(|read| is_equivalent(&read, &object)), "{text}");
-        yaml::assert_round_trip(&object);
-    }
-}
-
-/// Compares values as their text allows, in which a whole float looks like an integer.
-pub fn is_equivalent(a: &Json, b: &Json) -> bool {
-    match (a, b) {
-        (Json::Int(int), Json::Float(float)) | (Json::Float(float), Json::Int(int)) => *int as f64 == *float,
-        (Json::Arr(a), Json::Arr(b)) => {
-            a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_equivalent(a, b))
-        }
-        (Json::Obj(a), Json::Obj(b)) => {
-            a.keys().eq(b.keys()) && a.values().zip(b.values()).all(|(a, b)| is_equivalent(a, b))
-        }
-        _ => a == b,
-    }
 }
 
 /// Returns values that a real API server stored, the shortest first.

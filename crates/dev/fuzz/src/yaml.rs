@@ -1,10 +1,9 @@
 //! Manifests: YAML as kubectl and the editor read it, and its conversion to a built-in kind.
 
-use crate::value;
+use crate::invariants::{assert_ranges, assert_round_trips, assert_yaml_round_trip};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{self, FieldValidation};
 use apimachinery::codec::proto;
-use apimachinery::json::Json;
 use apimachinery::yaml;
 
 const MANIFESTS: &str = include_str!("../../../../tests/golden/manifests/inputs.yaml");
@@ -25,7 +24,7 @@ folded: >- # comment
 pub fn run(data: &[u8]) {
     yaml::decode_stream(&yaml::transcoded(data));
     if let Ok(text) = str::from_utf8(data) {
-        value::assert_ranges(&inspect::decode::decode_manifest(text, None));
+        assert_ranges(&inspect::decode::decode_manifest(text, None));
         for position in yaml::positions(data).unwrap_or_default() {
             assert!(text.get(position.key).and(text.get(position.value)).is_some(), "{}", position.path);
         }
@@ -34,20 +33,10 @@ pub fn run(data: &[u8]) {
     if let Ok(strict) = yaml::to_json_strict(data) {
         assert_eq!(strict, document);
     }
-    assert_round_trip(&document);
+    assert_yaml_round_trip(&document);
     let gvk = Gvk::from_api_version(document.str_at("apiVersion"), document.str_at("kind"));
     if let Ok((object, _)) = json::decode(&gvk, &document, FieldValidation::Ignore) {
-        value::assert_round_trips(&proto::encode(&gvk, &object));
-    }
-}
-
-/// Checks that a value is read back from its YAML.
-pub fn assert_round_trip(value: &Json) {
-    let text = yaml::from_json(value);
-    match yaml::to_json(text.as_bytes()) {
-        Ok(read) => assert!(value::is_equivalent(value, &read), "{value:?} is read back as {read:?}"),
-        // JSON and CBOR may be nested one level deeper.
-        Err(error) => assert!(error.message.contains("nested deeper"), "{error}:\n{text}"),
+        assert_round_trips(&proto::encode(&gvk, &object));
     }
 }
 

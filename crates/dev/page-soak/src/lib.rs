@@ -11,8 +11,6 @@
 #![warn(missing_docs)]
 
 mod advice;
-mod availability;
-mod cache;
 mod coverage;
 mod generate;
 mod page;

@@ -7,6 +7,11 @@ use protocol::{Config, Fault};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
+/// Watches with a selector while an object enters it, changes and leaves it.
+pub const WATCH_WRITES: &str = "kubectl get --raw '/api/v1/configmaps?watch=1&labelSelector=tick&timeoutSeconds=3' \
+    | jq -Mc '[.type, .object.metadata.resourceVersion]' & sleep 1; kubectl create cm tick; \
+    for l in tick=a tick=b tick-; do kubectl label cm tick --overwrite $l; done; kubectl delete cm tick; sleep 3";
+
 /// Everything that determines a walk.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Plan {
@@ -180,7 +185,7 @@ impl fmt::Display for Step {
             }
             Step::Follow(Advice::Host(name)) => write!(f, "In Cluster, read the preview and stop {name}"),
             Step::Follow(Advice::CacheTicks) => {
-                write!(f, "Run `{}`, and read its ticks in Watch cache", crate::cache::WATCH_WRITES)
+                write!(f, "Run `{WATCH_WRITES}`, and read its ticks in Watch cache")
             }
             Step::Follow(Advice::CacheRequest(row)) => {
                 write!(f, "In Watch cache, select secrets and send request {}", row + 1)

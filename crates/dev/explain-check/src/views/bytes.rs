@@ -1,7 +1,7 @@
 //! Bytes that are called stored are the named member's row, and Bytes agrees with a request's outcome.
 
 use super::{Evidence, Screens, check_headline};
-use crate::Verdict;
+use crate::verdict::Verdict;
 use i18n::headline;
 use mvcc::Row;
 use page_state::views::bytes::rows::Folding;

@@ -1,7 +1,7 @@
 //! A cache is said to match etcd only if it does, and a read's failure is explained by its own cause.
 
 use super::{Evidence, Screens, check_headline};
-use crate::Verdict;
+use crate::verdict::Verdict;
 use i18n::headline;
 use protocol::explanation::{Outcome, Source};
 use protocol::query::watch_cache::{Cache, Delivery, Refusal};

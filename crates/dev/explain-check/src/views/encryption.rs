@@ -1,7 +1,7 @@
 //! The counts equal a scan of the store, and advice is given only from the latest data.
 
 use super::{Evidence, Screens, check_headline};
-use crate::Verdict;
+use crate::verdict::Verdict;
 use apimachinery::json::Json;
 use i18n::headline;
 use protocol::query::encryption::{Rotation, StoredState, count};

@@ -1,7 +1,7 @@
 //! The keys are those of the named member, and the latest include every acknowledged write.
 
 use super::{Evidence, Screens, check_headline};
-use crate::Verdict;
+use crate::verdict::Verdict;
 use cluster::Slot;
 use explain::request_trace::outcome;
 use i18n::headline;

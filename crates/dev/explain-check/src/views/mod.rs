@@ -12,8 +12,8 @@ mod raft;
 mod storage;
 mod versions;
 
-use crate::Verdict;
 use crate::history::History;
+use crate::verdict::Verdict;
 use ::bytes::Bytes;
 use cluster::{Slot, World};
 use i18n::headline::{Headline, Tone};

@@ -1,7 +1,7 @@
 //! Every token is a message or a stage of the trace, and its receiver changes only after it has arrived.
 
 use super::{Evidence, Screens};
-use crate::Verdict;
+use crate::verdict::Verdict;
 use base64::prelude::{BASE64_STANDARD_NO_PAD, Engine};
 use page_state::stepper::{Cursor, Screen};
 use page_state::views::overview::diagram::{Ack, Diagram, Wire};

@@ -2,7 +2,7 @@
 //! Each cell of the figure, and the headline, agree with the members' logs.
 
 use super::{Evidence, Screens, check_headline};
-use crate::Verdict;
+use crate::verdict::Verdict;
 use i18n::headline;
 use page_state::views::raft::logs::{self, Cell, Column, Entries};
 use predict::entry_state::EntryState;

@@ -1,7 +1,7 @@
 //! The file is that of the selected member, with the sizes that the member reports and the keys in its rows.
 
 use super::{Evidence, Screens, check_headline};
-use crate::Verdict;
+use crate::verdict::Verdict;
 use i18n::headline;
 use protocol::query::Missing;
 

@@ -1,7 +1,7 @@
 //! The cursor and each column of Keys' diagram agree with a range request at that revision.
 
 use super::{Evidence, Screens, check_headline};
-use crate::Verdict;
+use crate::verdict::Verdict;
 use bytes::Bytes;
 use i18n::headline;
 use mvcc::{Store, prefix_end};

@@ -1,17 +1,13 @@
 //! Compares Watch cache's predictions and ticks with what kubectl prints.
 
-use crate::advice::{Verdict, expect, is_healthy};
+use super::{Verdict, expect, is_healthy};
 use crate::page::Page;
+use crate::plan::WATCH_WRITES;
 use explain_check::Screens;
 use predict::cache_request::{CacheRequest, Prediction};
 use protocol::query::CacheQuery;
 use protocol::query::watch_cache::{Cache, Closed, Delivery, Refusal, Window};
 use trace::ReadSource;
-
-/// Watches with a selector while an object enters it, changes and leaves it.
-pub const WATCH_WRITES: &str = "kubectl get --raw '/api/v1/configmaps?watch=1&labelSelector=tick&timeoutSeconds=3' \
-    | jq -Mc '[.type, .object.metadata.resourceVersion]' & sleep 1; kubectl create cm tick; \
-    for l in tick=a tick=b tick-; do kubectl label cm tick --overwrite $l; done; kubectl delete cm tick; sleep 3";
 
 fn cache(page: &mut Page, name: &str) -> Option<Cache> {
     page.query(CacheQuery { name: name.into(), window: Window::default() }).ok()

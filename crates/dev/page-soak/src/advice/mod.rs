@@ -1,5 +1,8 @@
 //! Follows the page's advice, and compares what happens with what it predicted.
 
+mod availability;
+mod cache;
+
 use crate::Advice;
 use crate::page::Page;
 use explain_check::Screens;
@@ -79,11 +82,11 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
             page.inject(vec![Fault::StopHost { host: name.clone() }]);
             outlook(page, screens, &host_crashes(host))
         }
-        Advice::CacheRequest(row) => crate::cache::request(page, screens, *row),
-        Advice::Try(capability) => crate::availability::attempt(page, *capability),
-        Advice::RunningPods => crate::availability::running_pods(page),
-        Advice::Recovery => crate::availability::recovery(page),
-        Advice::CacheTicks => crate::cache::ticks(page),
+        Advice::CacheRequest(row) => cache::request(page, screens, *row),
+        Advice::Try(capability) => availability::attempt(page, *capability),
+        Advice::RunningPods => availability::running_pods(page),
+        Advice::Recovery => availability::recovery(page),
+        Advice::CacheTicks => cache::ticks(page),
         Advice::ReadSecret => read_secret(page, screens),
         Advice::RaftHeadline => outlook(page, screens, &[]),
         Advice::Rotate(step) => rotate(page, &screens.encryption, *step),

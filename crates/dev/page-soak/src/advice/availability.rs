@@ -1,6 +1,6 @@
 //! Tests "What works now" by trying each thing.
 
-use crate::advice::{Verdict, expect};
+use super::{Verdict, expect};
 use crate::page::Page;
 use protocol::query::ClusterQuery;
 use protocol::query::availability::{Availability, Capability, NodeState, Reason, Works};
