@@ -220,22 +220,33 @@ fn of_request(t: T, e: &Explanation) -> String {
     }
 }
 
+/// Returns the lead and the rest for a command that the pattern of its requests does not explain.
+fn special_conclusion(e: &CommandExplanation) -> Option<(Msg, Msg)> {
+    if e.gap.is_some() {
+        return Some((msg::CLIENT_GAP, msg::CLIENT_GAP_REST));
+    }
+    if let Some(EtcdCall { reply: Some(Reply::Health(_)), .. }) = e.calls.first() {
+        return Some((msg::CLIENT_HEALTH, msg::CLIENT_HEALTH_REST));
+    }
+    match e.result {
+        CommandResult::Finding(Finding::Queued { .. }) => Some((msg::CLIENT_QUEUE, msg::CLIENT_QUEUE_REST)),
+        CommandResult::Finding(Finding::Restored { .. }) => {
+            Some((msg::CLIENT_RESTORE, msg::CLIENT_RESTORE_REST))
+        }
+        _ => None,
+    }
+}
+
 /// Returns the conclusion of the client's phase: how the command went about its work.
 pub fn conclusion(t: T, e: &CommandExplanation) -> Conclusion {
     let (program, several) = (&e.program, e.subject_count() > 1);
     let independent = if several { t.s(msg::CLIENT_INDEPENDENT) } else { "" };
     let sent = || say!(t, msg::CLIENT_SENT, program, n = count(e.requests));
     let both = |lead, rest| Conclusion::new(t.s(lead), t.s(rest));
-    let is_health = matches!(e.calls.first(), Some(EtcdCall { reply: Some(Reply::Health(_)), .. }));
+    if let Some((lead, rest)) = special_conclusion(e) {
+        return both(lead, rest);
+    }
     match &e.pattern {
-        _ if e.gap.is_some() => both(msg::CLIENT_GAP, msg::CLIENT_GAP_REST),
-        _ if is_health => both(msg::CLIENT_HEALTH, msg::CLIENT_HEALTH_REST),
-        _ if let CommandResult::Finding(Finding::Queued { .. }) = e.result => {
-            both(msg::CLIENT_QUEUE, msg::CLIENT_QUEUE_REST)
-        }
-        _ if let CommandResult::Finding(Finding::Restored { .. }) = e.result => {
-            both(msg::CLIENT_RESTORE, msg::CLIENT_RESTORE_REST)
-        }
         RequestPattern::EachEndpoint => both(msg::CLIENT_ENDPOINTS, msg::CLIENT_ENDPOINTS_REST),
         RequestPattern::Direct if let [call] = &e.calls[..] => {
             let has_entry = call.members.iter().any(|member| member.entry.is_some());

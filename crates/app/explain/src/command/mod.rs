@@ -199,18 +199,27 @@ fn mark(run: &ProgramRun, rows: &[Row], is_negative: bool) -> Mark {
     let has = |kind| rows.iter().any(|row| row.kind == kind);
     let any_outcome = |test: fn(&Outcome) -> bool| rows.iter().filter_map(Row::outcome).any(test);
     let is_txn = |row: &Row| row.main().is_some_and(|main| main.request.verb().eq_ignore_ascii_case("txn"));
+    let is_waiting = any_outcome(|outcome| *outcome == Outcome::InProgress);
+    let is_discarded = any_outcome(|outcome| matches!(outcome, Outcome::Discarded { .. }));
+    let took_failure_branch = rows.iter().any(is_txn) && any_outcome(Outcome::took_failure_branch);
     match run.status.get() {
-        RunStatus::Running => Mark::Running,
-        RunStatus::External if any_outcome(|outcome| *outcome == Outcome::InProgress) => Mark::Running,
-        RunStatus::Killed | RunStatus::Exited(BROKEN_PIPE) => Mark::Interrupted,
-        _ if is_negative => Mark::Negative,
-        _ if has(RowKind::Failed) || any_outcome(|outcome| matches!(outcome, Outcome::Discarded { .. })) => {
-            Mark::Failure
-        }
-        _ if has(RowKind::Unknown) => Mark::Unknown,
-        _ if run.has_failed() => Mark::Failure,
-        _ if rows.iter().any(is_txn) && any_outcome(Outcome::took_failure_branch) => Mark::Negative,
-        _ => Mark::Success,
+        RunStatus::Running => return Mark::Running,
+        RunStatus::External if is_waiting => return Mark::Running,
+        RunStatus::Killed | RunStatus::Exited(BROKEN_PIPE) => return Mark::Interrupted,
+        RunStatus::External | RunStatus::Exited(_) => {}
+    }
+    if is_negative {
+        Mark::Negative
+    } else if has(RowKind::Failed) || is_discarded {
+        Mark::Failure
+    } else if has(RowKind::Unknown) {
+        Mark::Unknown
+    } else if run.has_failed() {
+        Mark::Failure
+    } else if took_failure_branch {
+        Mark::Negative
+    } else {
+        Mark::Success
     }
 }
 

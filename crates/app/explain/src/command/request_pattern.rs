@@ -12,36 +12,69 @@ pub(super) fn of(
     category: Option<&String>,
     only_prepares: bool,
 ) -> RequestPattern {
-    let all = |kind| rows.iter().all(|row| row.kind == kind);
-    let has_write = rows.iter().any(|row| row.requests().iter().any(|sent| sent.is_write));
-    let reads_first = |row: &&Row| {
-        let mut requests = row.requests().iter();
-        requests.next().is_some_and(|first| first.is_auxiliary) && requests.any(|sent| sent.is_write)
-    };
-    let conflicts = |row: &Row| row.requests().iter().filter(|sent| sent.is_outdated()).count();
-    match (rows, e.dry_run) {
-        _ if e.is_external => RequestPattern::External,
-        ([row], _) if let Some(fault) = row.input_fault() => RequestPattern::Unusable(fault),
-        // It can have called etcd, or another server that does not trace HTTP.
-        ([], _) if e.program == "curl" => RequestPattern::Untraced,
-        ([], _) if e.mark == Mark::Running => RequestPattern::NothingYet,
-        ([], _) if e.requests > 0 => RequestPattern::Discovery,
-        ([], _) => RequestPattern::Nothing,
-        (_, Some(dry_run)) if e.mark != Mark::Failure || has_write => RequestPattern::DryRun(dry_run),
-        ([first, _, ..], _) if first.endpoint().is_some() => RequestPattern::EachEndpoint,
-        _ if e.is_direct() => RequestPattern::Direct,
-        _ if all(RowKind::Marked) => RequestPattern::Marks {
-            waits: rows.iter().any(|row| row.requests().last().is_some_and(|last| last.is_auxiliary)),
-        },
-        _ if let Some(word) = category.filter(|_| !has_write) => RequestPattern::Category(word.clone()),
-        _ if only_prepares && e.error.is_some() => RequestPattern::StopsAfterReads,
-        _ if !has_write && e.mark == Mark::Success && all(RowKind::Unchanged) => {
-            RequestPattern::FindsNoChange
-        }
-        ([row], _) if all(RowKind::Failed) && conflicts(row) > 1 => RequestPattern::Retries(conflicts(row)),
-        ([row], _) if let pages @ 2.. = row.pages().count() => RequestPattern::Pages(pages),
-        _ if rows.iter().any(reads_first) => RequestPattern::ReadsFirst,
-        _ if has_write && rows.len() > 1 => RequestPattern::WritesEach,
-        _ => RequestPattern::Plain,
+    if e.is_external {
+        return RequestPattern::External;
     }
+    if let [row] = rows
+        && let Some(fault) = row.input_fault()
+    {
+        return RequestPattern::Unusable(fault);
+    }
+    let Some(first) = rows.first() else { return without_rows(e) };
+    let all = |kind| rows.iter().all(|row| row.kind == kind);
+    let is_single = rows.len() == 1;
+    let has_write = rows.iter().any(|row| row.requests().iter().any(|sent| sent.is_write));
+    let failed_before_writing = e.mark == Mark::Failure && !has_write;
+    let succeeded_without_writing = e.mark == Mark::Success && !has_write;
+    let conflicts = first.requests().iter().filter(|sent| sent.is_outdated()).count();
+    let pages = first.pages().count();
+
+    if let Some(dry_run) = e.dry_run.filter(|_| !failed_before_writing) {
+        RequestPattern::DryRun(dry_run)
+    } else if !is_single && first.endpoint().is_some() {
+        RequestPattern::EachEndpoint
+    } else if e.is_direct() {
+        RequestPattern::Direct
+    } else if all(RowKind::Marked) {
+        RequestPattern::Marks { waits: rows.iter().any(|row| waits_afterwards(row)) }
+    } else if let Some(word) = category.filter(|_| !has_write) {
+        RequestPattern::Category(word.clone())
+    } else if only_prepares && e.error.is_some() {
+        RequestPattern::StopsAfterReads
+    } else if succeeded_without_writing && all(RowKind::Unchanged) {
+        RequestPattern::FindsNoChange
+    } else if is_single && first.kind == RowKind::Failed && conflicts > 1 {
+        RequestPattern::Retries(conflicts)
+    } else if is_single && pages > 1 {
+        RequestPattern::Pages(pages)
+    } else if rows.iter().any(|row| reads_before_writing(row)) {
+        RequestPattern::ReadsFirst
+    } else if has_write && !is_single {
+        RequestPattern::WritesEach
+    } else {
+        RequestPattern::Plain
+    }
+}
+
+/// Returns the pattern of a command that has sent no request about an object.
+fn without_rows(e: &CommandExplanation) -> RequestPattern {
+    if e.program == "curl" {
+        // It can have called etcd, or another server that does not trace HTTP.
+        RequestPattern::Untraced
+    } else if e.mark == Mark::Running {
+        RequestPattern::NothingYet
+    } else if e.requests > 0 {
+        RequestPattern::Discovery
+    } else {
+        RequestPattern::Nothing
+    }
+}
+
+fn reads_before_writing(row: &Row) -> bool {
+    let mut requests = row.requests().iter();
+    requests.next().is_some_and(|first| first.is_auxiliary) && requests.any(|sent| sent.is_write)
+}
+
+fn waits_afterwards(row: &Row) -> bool {
+    row.requests().last().is_some_and(|last| last.is_auxiliary)
 }

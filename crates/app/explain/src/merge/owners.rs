@@ -45,20 +45,27 @@ pub(crate) fn ownership(walk: &Walk) -> Option<Ownership> {
         let (old, new) = (locate(&stored, path).1, merged.as_ref().map(|merged| locate(merged, path).1));
         let owners = entries.iter().filter(|(_, paths)| paths.contains(*path));
         let is_shared = owners.clone().any(|(entry, _)| !is_own(entry));
-        let result = match (applied.contains(*path), new) {
-            _ if conflicts.contains(&path_text(path).as_str()) => OwnerResult::Conflict,
-            // A map or a list item is shown by its fields.
-            _ if all.get(i + 1).is_some_and(|next| next.starts_with(path)) => return None,
-            _ if IMPLICIT.contains(&field.keyed.as_str()) => return None,
-            (false, Some(None)) if defaulted.iter().any(|object| locate(object, path).1.is_some()) => {
-                OwnerResult::Resets
+        // A map or a list item is shown by its fields.
+        let has_fields = all.get(i + 1).is_some_and(|next| next.starts_with(path));
+        let is_defaulted = || defaulted.iter().any(|object| locate(object, path).1.is_some());
+        let is_unchanged = || new.map_or_else(|| is_neutral(in_file, old), |new| new == old);
+        let result = if conflicts.contains(&path_text(path).as_str()) {
+            OwnerResult::Conflict
+        } else if has_fields || IMPLICIT.contains(&field.keyed.as_str()) {
+            return None;
+        } else if !applied.contains(*path) {
+            match new {
+                Some(None) if is_defaulted() => OwnerResult::Resets,
+                Some(None) => OwnerResult::Removes,
+                None if !is_shared => OwnerResult::Removes,
+                _ => OwnerResult::Releases,
             }
-            (false, Some(None)) => OwnerResult::Removes,
-            (false, None) if !is_shared => OwnerResult::Removes,
-            (false, _) => OwnerResult::Releases,
-            (true, _) if new.map_or_else(|| is_neutral(in_file, old), |new| new == old) => OwnerResult::Equal,
-            (true, _) if is_shared => OwnerResult::Takes,
-            (true, _) => OwnerResult::Sets,
+        } else if is_unchanged() {
+            OwnerResult::Equal
+        } else if is_shared {
+            OwnerResult::Takes
+        } else {
+            OwnerResult::Sets
         };
         let owner = |id: &ManagerId| Owner {
             manager: id.manager.clone(),

@@ -16,48 +16,43 @@ pub(super) fn replicate(
 ) -> Option<Conclusion> {
     let undecided = matches!(e.outcome, Outcome::Unknown { .. } | Outcome::InProgress);
     let (n, index) = (r.quorum.unwrap_or(0), r.index.unwrap_or(0));
-    Some(match (&r.commit, &r.receiver, &report.failure) {
-        (Some(commit), Some(receiver), _) => {
-            let lead = match commit.voters {
-                _ if r.unsynced => say!(t, msg::CONCLUSION_REPLICATE_UNSYNCED, index),
-                1 => say!(t, msg::CONCLUSION_REPLICATE_ALONE, index),
-                _ => say!(t, msg::CONCLUSION_REPLICATE, all = commit.voters, index, n),
-            };
-            let (leader, time) = (&commit.leader, duration(commit.took));
-            let rest = match r.sequence.nodes.iter().any(|node| matches!(node.kind, NodeKind::Elected(_))) {
-                true => say!(t, msg::CONCLUSION_REPLICATE_ELECTED, leader, time),
-                false if *receiver == commit.leader => {
-                    say!(t, msg::CONCLUSION_REPLICATE_DIRECT, leader, time)
-                }
-                false => say!(t, msg::CONCLUSION_REPLICATE_FORWARDED, leader, member = receiver, time),
-            };
-            Conclusion::new(lead, rest)
-        }
-        _ if report.state == PhaseState::Done => {
-            Conclusion::new(t.s(msg::CONCLUSION_REPLICATE_COMMITTED), "")
-        }
-        _ if matches!(e.outcome, Outcome::Overwritten(_)) => {
-            Conclusion::new(say!(t, msg::CONCLUSION_REPLICATE_OVERWRITTEN, index), "")
-        }
-        _ if matches!(e.outcome, Outcome::Superseded(_)) => Conclusion::new(outcome::sentence(t, e), ""),
-        _ if r.index.is_some() => {
-            let holders = say!(t, msg::CONCLUSION_REPLICATE_HOLDERS, names = t.list(&r.holders));
-            Conclusion::new(
-                say!(t, msg::CONCLUSION_REPLICATE_WAITING, index, n),
-                if r.holders.is_empty() { String::new() } else { holders },
-            )
-        }
-        (_, Some(receiver), _) => {
-            Conclusion::new(say!(t, msg::CONCLUSION_REPLICATE_UNORDERED, member = receiver), "")
-        }
-        _ if undecided => Conclusion::new(t.s(msg::CONCLUSION_REPLICATE_UNSENT), ""),
-        (.., Some(Failure::NoSpace(_))) => {
-            Conclusion::new(t.s(msg::CONCLUSION_REPLICATE_NO_SPACE), t.s(msg::CONCLUSION_REPLICATE_REFUSED))
-        }
-        (.., Some(failure)) => {
-            Conclusion::new(outcome::failure(t, failure, false), t.s(msg::CONCLUSION_REPLICATE_REFUSED))
-        }
-        (.., None) => return None,
+    if let (Some(commit), Some(receiver)) = (&r.commit, &r.receiver) {
+        let lead = match commit.voters {
+            _ if r.unsynced => say!(t, msg::CONCLUSION_REPLICATE_UNSYNCED, index),
+            1 => say!(t, msg::CONCLUSION_REPLICATE_ALONE, index),
+            _ => say!(t, msg::CONCLUSION_REPLICATE, all = commit.voters, index, n),
+        };
+        let (leader, time) = (&commit.leader, duration(commit.took));
+        let had_election = r.sequence.nodes.iter().any(|node| matches!(node.kind, NodeKind::Elected(_)));
+        let rest = if had_election {
+            say!(t, msg::CONCLUSION_REPLICATE_ELECTED, leader, time)
+        } else if receiver == leader {
+            say!(t, msg::CONCLUSION_REPLICATE_DIRECT, leader, time)
+        } else {
+            say!(t, msg::CONCLUSION_REPLICATE_FORWARDED, leader, member = receiver, time)
+        };
+        return Some(Conclusion::new(lead, rest));
+    }
+    Some(if report.state == PhaseState::Done {
+        Conclusion::new(t.s(msg::CONCLUSION_REPLICATE_COMMITTED), "")
+    } else if let Outcome::Overwritten(_) = e.outcome {
+        Conclusion::new(say!(t, msg::CONCLUSION_REPLICATE_OVERWRITTEN, index), "")
+    } else if let Outcome::Superseded(_) = e.outcome {
+        Conclusion::new(outcome::sentence(t, e), "")
+    } else if r.index.is_some() {
+        let holders = say!(t, msg::CONCLUSION_REPLICATE_HOLDERS, names = t.list(&r.holders));
+        let rest = if r.holders.is_empty() { String::new() } else { holders };
+        Conclusion::new(say!(t, msg::CONCLUSION_REPLICATE_WAITING, index, n), rest)
+    } else if let Some(receiver) = &r.receiver {
+        Conclusion::new(say!(t, msg::CONCLUSION_REPLICATE_UNORDERED, member = receiver), "")
+    } else if undecided {
+        Conclusion::new(t.s(msg::CONCLUSION_REPLICATE_UNSENT), "")
+    } else {
+        let lead = match report.failure.as_ref()? {
+            Failure::NoSpace(_) => t.s(msg::CONCLUSION_REPLICATE_NO_SPACE).into(),
+            failure => outcome::failure(t, failure, false),
+        };
+        Conclusion::new(lead, t.s(msg::CONCLUSION_REPLICATE_REFUSED))
     })
 }
 

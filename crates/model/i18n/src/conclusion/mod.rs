@@ -9,8 +9,8 @@ pub mod update;
 pub use label::label;
 
 use protocol::explanation::{
-    Attempt, Condition, DiskSummary, Explanation, Failure, Outcome, PhaseReport, PhaseState, Stall, Subject,
-    Summary,
+    Attempt, Condition, DiskSummary, Explanation, Failure, NoWrite, Outcome, PhaseReport, PhaseState, Stall,
+    Subject, Summary,
 };
 use protocol::query::Form;
 use trace::{Phase, RouteReason};
@@ -136,57 +136,52 @@ fn stalled(t: T, e: &Explanation, report: &PhaseReport) -> Option<Conclusion> {
 
 /// Concludes a phase whose summary says nothing.
 fn general(t: T, e: &Explanation, report: &PhaseReport) -> Conclusion {
-    use protocol::explanation::NoWrite;
-    use protocol::explanation::Outcome::{NotWritten, Responded, WatchFailed};
-    let mut earlier = e.phases.iter().take_while(|other| other.phase != report.phase);
-    let key = match (&report.failure, report.state, &e.outcome) {
-        (Some(_), _, WatchFailed(code)) if report.phase == Phase::Cache => {
-            return Conclusion::new(
-                say!(
-                    t,
-                    if *code == 410 { msg::CONCLUSION_CACHE_EXPIRED } else { msg::CONCLUSION_CACHE_REFUSED },
-                    code
-                ),
-                t.s(msg::CONCLUSION_CACHE_EXPIRED_REST),
-            );
-        }
-        (Some(Failure::Connection(_)), ..) if matches!(e.subject, Subject::Etcd { .. }) => {
-            return Conclusion::new(outcome::sentence(t, e), "");
-        }
-        (Some(_), _, WatchFailed(_)) => {
-            return Conclusion::new(outcome::sentence(t, e), "");
-        }
-        (Some(failure), ..) if failure.is_interruption() && report.phase != Phase::Respond => {
-            return Conclusion::new(t.s(msg::CONCLUSION_INTERRUPTED), outcome::failure(t, failure, false));
-        }
-        (Some(failure), ..) => {
-            let stored =
-                e.outcome.stored_at().map(|revision| say!(t, msg::CONCLUSION_RESPOND_STORED, revision));
-            let rest = stored.unwrap_or_else(|| outcome::not_stored(t, e).into());
-            return Conclusion::new(outcome::failure(t, failure, false), rest);
-        }
-        (_, PhaseState::Pending, _) => msg::CONCLUSION_PENDING,
-        (_, PhaseState::Undecided, _) => msg::CONCLUSION_UNDECIDED,
-        (_, PhaseState::Done | PhaseState::Failed, _) => msg::CONCLUSION_DONE,
-        _ if report.phase == Phase::Cache
-            && let Some(key) = bypassed_cache(e) =>
-        {
-            key
-        }
-        _ if report.phase == Phase::ReadIndex
-            && let Some(Summary::Range(range)) = e.summary(Phase::Range)
-            && range.read.as_ref().is_none_or(|read| read.serializable) =>
-        {
-            let lead = say!(t, msg::CONCLUSION_READ_INDEX_SERIALIZABLE, member = range.member);
-            return Conclusion::new(lead, t.s(msg::CONCLUSION_READ_INDEX_SERIALIZABLE_REST));
-        }
-        _ if report.phase == Phase::Notify && e.outcome.stored_at().is_some() => msg::CONCLUSION_UNWATCHED,
+    if let Some(failure) = &report.failure {
+        return failed(t, e, report.phase, failure);
+    }
+    let key = match report.state {
+        PhaseState::Pending => msg::CONCLUSION_PENDING,
+        PhaseState::Undecided => msg::CONCLUSION_UNDECIDED,
+        PhaseState::Done | PhaseState::Failed => msg::CONCLUSION_DONE,
+        PhaseState::Unused => return unused(t, e, report.phase),
+    };
+    Conclusion::new(t.s(key), "")
+}
+
+/// Concludes the phase in which a request has failed.
+fn failed(t: T, e: &Explanation, phase: Phase, failure: &Failure) -> Conclusion {
+    let is_etcd_unreachable = matches!((failure, &e.subject), (Failure::Connection(_), Subject::Etcd { .. }));
+    if let (Outcome::WatchFailed(code), Phase::Cache) = (&e.outcome, phase) {
+        let lead = if *code == 410 { msg::CONCLUSION_CACHE_EXPIRED } else { msg::CONCLUSION_CACHE_REFUSED };
+        Conclusion::new(say!(t, lead, code), t.s(msg::CONCLUSION_CACHE_EXPIRED_REST))
+    } else if is_etcd_unreachable || matches!(e.outcome, Outcome::WatchFailed(_)) {
+        Conclusion::new(outcome::sentence(t, e), "")
+    } else if failure.is_interruption() && phase != Phase::Respond {
+        Conclusion::new(t.s(msg::CONCLUSION_INTERRUPTED), outcome::failure(t, failure, false))
+    } else {
+        let stored = e.outcome.stored_at().map(|revision| say!(t, msg::CONCLUSION_RESPOND_STORED, revision));
+        let rest = stored.unwrap_or_else(|| outcome::not_stored(t, e).into());
+        Conclusion::new(outcome::failure(t, failure, false), rest)
+    }
+}
+
+/// Says why a request has not passed a phase.
+fn unused(t: T, e: &Explanation, phase: Phase) -> Conclusion {
+    if let (Phase::ReadIndex, Some(Summary::Range(range))) = (phase, e.summary(Phase::Range))
+        && range.read.as_ref().is_none_or(|read| read.serializable)
+    {
+        let lead = say!(t, msg::CONCLUSION_READ_INDEX_SERIALIZABLE, member = range.member);
+        return Conclusion::new(lead, t.s(msg::CONCLUSION_READ_INDEX_SERIALIZABLE_REST));
+    }
+    let mut earlier = e.phases.iter().take_while(|other| other.phase != phase);
+    let is_unreached = earlier.any(|other| other.state == PhaseState::Failed);
+    let key = match (phase, &e.outcome) {
+        (Phase::Cache, _) if let Some(key) = bypassed_cache(e) => key,
+        (Phase::Notify, outcome) if outcome.stored_at().is_some() => msg::CONCLUSION_UNWATCHED,
         // A follower passes the promotion of a learner to the leader in a request of its own.
-        (.., Responded(0)) if matches!(report.phase, Phase::Replicate | Phase::Store) => {
-            msg::CONCLUSION_UNTRACED
-        }
-        (.., NotWritten(NoWrite::DryRun)) => msg::OUTCOME_DRY_RUN,
-        _ if earlier.any(|other| other.state == PhaseState::Failed) => msg::CONCLUSION_UNREACHED,
+        (Phase::Replicate | Phase::Store, Outcome::Responded(0)) => msg::CONCLUSION_UNTRACED,
+        (_, Outcome::NotWritten(NoWrite::DryRun)) => msg::OUTCOME_DRY_RUN,
+        _ if is_unreached => msg::CONCLUSION_UNREACHED,
         _ => msg::CONCLUSION_UNUSED,
     };
     Conclusion::new(t.s(key), "")
