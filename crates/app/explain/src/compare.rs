@@ -4,8 +4,8 @@ use crate::diff::{self, MAX_LINE_CHARS, MAX_LINES};
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::World;
-use inspect::decode::{object_json, value_prefix};
-use inspect::elide;
+use inspect::decode::value_prefix;
+use inspect::{elide, object_json};
 use mvcc::Store;
 use protocol::explanation::{Comparison, Diff, DiffLine, LineKind};
 

@@ -203,7 +203,7 @@ fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
     let matched = walk.spans_so_far().find_map(listed).is_some();
     // A delete that has a body takes its options only from there.
     let evicted = !walk.t.spans.iter().any(sim::SpanRecord::has_payload);
-    let body = request_body(walk.t).and_then(|body| inspect::decode::object_json(&body).ok()?);
+    let body = request_body(walk.t).and_then(|body| inspect::object_json(&body).ok()?);
     let ignores_query =
         matches!(action, Action::Delete | Action::DeleteCollection) && request_body(walk.t).is_some();
     let dry_run = (!ignores_query && info(walk.t)?.query.split('&').any(|pair| pair.starts_with("dryRun=")))

@@ -30,7 +30,7 @@ pub fn changes(s: &SpanRecord, from: &Provenance) -> Vec<Change> {
 
 /// Returns how an object differs from its stored value: by defaulting, pruning, conversion and its resourceVersion.
 fn changes_on_read(stored: &[u8], object: &[u8], from: &Provenance) -> Vec<Change> {
-    let Ok(Some(stored)) = inspect::decode::object_json(stored) else { return Vec::new() };
+    let Ok(Some(stored)) = inspect::object_json(stored) else { return Vec::new() };
     let mut changes = differences(&stored.to_vec(), object, from);
     let converted = changes.iter().any(|change| change.path == "apiVersion");
     for change in changes.iter_mut().filter(|change| !change.path.starts_with("metadata.")) {

@@ -2,8 +2,9 @@
 
 use crate::input_format::{self, ParsedInput};
 use crate::layers::{self, Fields, ValueBytes};
+use crate::object::require_bounded;
 use crate::provenance::Provenance;
-use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX, followed, later};
+use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX, followed, later, object_form, object_json};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec;
 use apimachinery::codec::proto::ProtoError;
@@ -12,11 +13,6 @@ use apimachinery::types::metav1::ObjectMeta;
 use bytes::Bytes;
 use encryption::{EncryptionConfiguration, Layout, PartKind, Prefix, Transformer, TransformerMap};
 use protocol::query::{DecodeStage, DecryptHint, Form, Layer, Step, Value};
-
-/// The size of the largest object that is decoded, in bytes. etcd warns of a `--max-request-bytes` above it.
-const MAX_OBJECT: usize = 10 << 20;
-/// Protobuf up to this size takes little memory whatever its fields are, so they are not counted before decoding.
-const SMALL_OBJECT: usize = 64 << 10;
 
 fn step(stage: DecodeStage, found: impl Into<String>, after: usize) -> Step {
     Step { stage, found: found.into(), after: after as u32, ..Step::default() }
@@ -125,7 +121,7 @@ pub(crate) fn transformer(map: &TransformerMap, key: &[u8], stored: &[u8]) -> Tr
         |t: &&Transformer| t.prefixes().iter().any(|p| !p.is_empty() && stored.starts_with(p.as_bytes()));
     // Different resources can have different keys of the same name.
     let reads = |t: &&Transformer| {
-        t.decrypt_locally(stored, key).result.is_ok_and(|(plain, _)| layers::object_form(&plain).is_some())
+        t.decrypt_locally(stored, key).result.is_ok_and(|(plain, _)| object_form(&plain).is_some())
     };
     let text = String::from_utf8_lossy(key);
     // The key is `/registry/RESOURCE/…` or `/registry/GROUP/RESOURCE/…`.
@@ -281,39 +277,6 @@ pub fn add_layers(
     value.fields = fields.into_list();
 }
 
-/// Fails if decoding a plaintext value would take too much memory.
-pub(crate) fn require_bounded(plain: &[u8]) -> Result<(), String> {
-    match layers::object_form(plain) {
-        Some(_) if plain.len() > MAX_OBJECT => {
-            Err(format!("not modelled here: an object of more than {} MiB", MAX_OBJECT >> 20))
-        }
-        Some(Form::Protobuf) if plain.len() > SMALL_OBJECT => match codec::spans::spans(plain) {
-            Err(error @ ProtoError::TooLarge(_)) => Err(error.to_string()),
-            _ => Ok(()),
-        },
-        _ => Ok(()),
-    }
-}
-
-/// Decodes a protobuf, JSON or CBOR object. Returns `None` for other data.
-///
-/// # Errors
-/// For invalid protobuf or CBOR, a compressed value, and an object that exceeds the [budget](codec::budget).
-pub fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
-    later::require_uncompressed(b)?;
-    require_bounded(b)?;
-    let object = match layers::object_form(b) {
-        Some(Form::Protobuf) => {
-            Some(codec::json::encode(&codec::proto::decode(b).map_err(|e| e.to_string())?.1))
-        }
-        Some(Form::Cbor) => Some(codec::cbor::decode(b).map_err(|e| e.to_string())?),
-        Some(_) => Json::parse(b).ok(),
-        None => None,
-    };
-    object.iter().try_for_each(codec::budget::check).map_err(|e| e.to_string())?;
-    Ok(object)
-}
-
 /// Returns a printable start of a value that identifies its format. `plain_len` is as for [`Prefix::parse`].
 pub fn value_prefix(v: &[u8], plain_len: Option<usize>) -> String {
     if let Some(prefix) = Prefix::parse(v, plain_len) {
@@ -382,6 +345,7 @@ fn documents(text: &str) -> Vec<(usize, (String, String))> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::object::MAX_OBJECT;
 
     #[test]
     fn a_cut_value_is_not_blamed_on_a_key() {

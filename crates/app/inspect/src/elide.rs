@@ -1,8 +1,22 @@
-//! Shortens two long texts so that their first difference stays in view.
+//! Shortens values for display. Of two long texts, the first difference stays in view.
+
+use apimachinery::json::Json;
 
 /// The number of characters that are kept at the start, which name a field, and before the difference.
 const HEAD: usize = 16;
 const CONTEXT: usize = 8;
+
+/// The number of characters of a value that are displayed.
+pub(crate) const MAX_DISPLAYED: usize = 200;
+
+/// Returns the text of a JSON string, or any other value as it is.
+pub(crate) fn unquoted(json: &[u8]) -> String {
+    let s = String::from_utf8_lossy(json);
+    match Json::parse(json) {
+        Ok(Json::Str(s)) => s,
+        _ => s.into_owned(),
+    }
+}
 
 /// Replaces the middle of the start that `text` shares with `other` by an ellipsis, if either has more than `limit`
 /// characters and is therefore going to be cut.

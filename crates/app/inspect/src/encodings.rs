@@ -34,7 +34,7 @@ pub fn compare(object: &[u8], stored: &[u8]) -> Vec<Encoding> {
         size: bytes.as_ref().map(|bytes| bytes.len() as u32),
         head: bytes.into_iter().flatten().take(HEAD).collect(),
         support,
-        used: crate::layers::object_form(stored) == Some(form),
+        used: crate::object_form(stored) == Some(form),
     };
     encoded.into_iter().zip(support).map(encoding).collect()
 }

@@ -1,6 +1,6 @@
 //! Recognizes what a later release of Kubernetes has stored, and this one cannot decode.
 
-use crate::PROTOBUF_PREFIX;
+use apimachinery::codec::proto;
 use apimachinery::codec::spans::{self, Content, FieldSpan};
 use protocol::KUBERNETES;
 
@@ -25,7 +25,7 @@ pub(crate) fn require_uncompressed(plain: &[u8]) -> Result<(), String> {
 /// number, as in `spec #99`. The decoded object does not have them. A last item counts those left out.
 pub fn unknown_fields(plain: &[u8]) -> Vec<String> {
     let all =
-        plain.starts_with(PROTOBUF_PREFIX).then(|| spans::spans(plain).ok()).flatten().unwrap_or_default();
+        plain.starts_with(&proto::MAGIC).then(|| spans::spans(plain).ok()).flatten().unwrap_or_default();
     let name = |span: &FieldSpan| format!("{} #{}", span.path, span.number).trim_start().to_owned();
     let mut names: Vec<_> = all.iter().filter(|span| span.content == Content::Unknown).map(name).collect();
     names.dedup();

@@ -5,8 +5,9 @@
 //! ranges are shifted. For ciphertext, [`encryption::layout()`] gives the bytes that depend on each plaintext
 //! byte.
 
+use crate::elide::{MAX_DISPLAYED, unquoted};
 use crate::provenance::Provenance;
-use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
+use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX, object_form, object_json};
 use apimachinery::codec::{self, spans::FieldSpan};
 use apimachinery::types::metav1::WatchEvent;
 use bytes::Bytes;
@@ -40,33 +41,25 @@ fn key(path: &str, label: &str) -> (String, String) {
     (path.to_owned(), if path.is_empty() { label.to_owned() } else { String::new() })
 }
 
+/// Returns the last key of a path: `b` for `a.b`, and `b.c` for `a["b.c"]`.
+pub(crate) fn last_name(path: &str) -> &str {
+    let quoted = path.strip_suffix("\"]").and_then(|path| path.rsplit_once("[\""));
+    quoted.or(path.rsplit_once('.')).map_or(path, |(_, name)| name)
+}
+
 /// Returns the display text of each value in an object, by path.
 fn texts(data: &[u8]) -> IndexMap<String, String> {
     let json = match object_form(data) {
-        Some(Form::Protobuf | Form::Cbor) => {
-            crate::decode::object_json(data).ok().flatten().unwrap_or_default().to_vec()
-        }
+        Some(Form::Protobuf | Form::Cbor) => object_json(data).ok().flatten().unwrap_or_default().to_vec(),
         _ => data.to_vec(),
     };
     let spans = codec::spans::json_spans(&json).unwrap_or_default();
     spans.iter().map(|s| (s.path.clone(), display_text(&json[s.value.clone()]))).collect()
 }
 
-/// The number of characters of a value that are displayed.
-pub(crate) const MAX_DISPLAYED: usize = 200;
-
 /// Formats a JSON value for display: strings are unquoted, and the result is cut to 200 characters.
 pub fn display_text(json: &[u8]) -> String {
     unquoted(json).chars().take(MAX_DISPLAYED).collect()
-}
-
-/// Returns the text of a JSON string, or any other value as it is.
-pub(crate) fn unquoted(json: &[u8]) -> String {
-    let s = String::from_utf8_lossy(json);
-    match apimachinery::json::Json::parse(json) {
-        Ok(apimachinery::json::Json::Str(s)) => s,
-        _ => s.into_owned(),
-    }
 }
 
 impl Fields {
@@ -96,7 +89,7 @@ impl Fields {
                 out.push(*known);
                 continue;
             }
-            let last = crate::outline::last_name(&s.path);
+            let last = last_name(&s.path);
             let value = match texts.get(&s.path).filter(|_| leaf && !s.path.is_empty()) {
                 Some(t) => t.clone(),
                 None if s.label == "magic" && data.starts_with(CBOR_PREFIX) => "55799".to_owned(),
@@ -153,12 +146,6 @@ fn field_ranges(data: &[u8], fields: &mut Fields, from: &Provenance) -> Vec<Fiel
         }
     }
     out
-}
-
-/// Returns the encoding of a serialized object by its first bytes, or `None` for other data.
-pub fn object_form(b: &[u8]) -> Option<Form> {
-    let prefixes = [(PROTOBUF_PREFIX, Form::Protobuf), (CBOR_PREFIX, Form::Cbor), (b"{", Form::Json)];
-    prefixes.into_iter().find(|(prefix, _)| b.starts_with(prefix)).map(|(_, form)| form)
 }
 
 fn is_object(b: &[u8]) -> bool {

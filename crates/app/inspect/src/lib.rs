@@ -20,13 +20,10 @@ pub mod indent;
 mod input_format;
 pub mod later;
 pub mod layers;
+mod object;
 pub mod outline;
 pub mod provenance;
 pub mod snapshot;
 
 pub use encryption::ENCRYPTED_PREFIX;
-
-/// The magic number of Kubernetes' protobuf encoding.
-pub const PROTOBUF_PREFIX: &[u8] = b"k8s\0";
-/// The self-described CBOR tag, with which a custom resource in CBOR starts.
-pub const CBOR_PREFIX: &[u8] = &apimachinery::codec::cbor::MAGIC;
+pub use object::{CBOR_PREFIX, PROTOBUF_PREFIX, object_form, object_json};

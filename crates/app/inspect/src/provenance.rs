@@ -3,8 +3,7 @@
 //! Origins are marked from a request's trace, or recovered from the last-applied annotation. Unmarked fields are
 //! classified by their path, or reported as [`Origin::Unknown`].
 
-use crate::elide;
-use crate::layers::{MAX_DISPLAYED, unquoted};
+use crate::elide::{self, MAX_DISPLAYED, unquoted};
 use apimachinery::codec::spans::{FieldSpan, json_spans};
 use apimachinery::json::Json;
 use collect::CollectTree;

@@ -60,7 +60,7 @@ impl<'a> Case<'a> {
             steps: explain::steps::of(t, context.sim.now()),
             writes: history.writes.iter().filter(is_own).collect(),
             observed: t.spans_of(Stage::Propose).chain(t.spans_of(Stage::Range)).all(is_member),
-            body: response.filter(|_| !is_direct).and_then(|body| inspect::decode::object_json(body).ok()?),
+            body: response.filter(|_| !is_direct).and_then(|body| inspect::object_json(body).ok()?),
         }
     }
 

@@ -61,7 +61,7 @@ fn deletion_mark(history: &History, change: &Change) -> Verdict {
     let rows = history.writes.iter().filter(|write| write.revision == change.revision).flat_map(|w| &w.rows);
     let objects: Vec<_> = rows
         .filter(|row| row.kv.key == change.subject.key)
-        .filter_map(|row| inspect::decode::object_json(&row.kv.value).ok().flatten())
+        .filter_map(|row| inspect::object_json(&row.kv.value).ok().flatten())
         .collect();
     ensure!(objects.is_empty() || objects.iter().any(is_marked), "it was stored without a deletionTimestamp");
     Ok(())

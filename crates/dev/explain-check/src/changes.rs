@@ -71,7 +71,7 @@ fn state(world: &World, key: &[u8], Row { state, objects, .. }: &Row) -> Verdict
         let row = store.row(store.key_index(key)?.modified())?;
         (!row.tombstone).then(|| row.kv.value.clone())
     });
-    let object = value.iter().flatten().find_map(|value| inspect::decode::object_json(value).ok()?);
+    let object = value.iter().flatten().find_map(|value| inspect::object_json(value).ok()?);
     let field = |path| object.as_ref().and_then(|object| object.at(path));
     let count =
         |paths: &[&'static str]| paths.iter().find_map(|path| field(*path)?.as_int()).unwrap_or(0) as u64;

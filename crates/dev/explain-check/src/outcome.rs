@@ -4,7 +4,7 @@ use crate::case::Case;
 use crate::history::Write;
 use crate::verdict::Verdict;
 use apimachinery::json::Json;
-use inspect::decode::object_json;
+use inspect::object_json;
 use protocol::explanation::{Action, Change, Failure, NoWrite, Outcome, Source, Subject};
 use trace::{Attribute, Stage, find};
 

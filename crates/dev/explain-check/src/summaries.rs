@@ -4,7 +4,7 @@ use crate::case::Case;
 use crate::history::Write;
 use crate::verdict::Verdict;
 use apimachinery::json::Json;
-use inspect::decode::object_json;
+use inspect::object_json;
 use inspect::provenance::leaves;
 use protocol::explanation::{Effect, ResponseBody, Row, Summary, WriteKind};
 use trace::Stage;

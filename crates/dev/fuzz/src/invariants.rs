@@ -3,7 +3,7 @@
 use apimachinery::codec::{cbor, proto};
 use apimachinery::json::Json;
 use apimachinery::yaml;
-use inspect::decode::object_json;
+use inspect::object_json;
 use protocol::query::Value;
 
 /// Checks that every byte range is within its layer and refers to a field.

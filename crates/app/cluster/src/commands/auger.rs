@@ -51,7 +51,7 @@ fn convert(input: &[u8], format: &str) -> Result<Vec<u8>, String> {
         let (gvk, object) = proto::decode(value).map_err(|error| error.to_string())?;
         json::to_vec(&gvk, &object)
     } else {
-        decode::object_json(value)?.ok_or(invalid)?.to_vec()
+        inspect::object_json(value)?.ok_or(invalid)?.to_vec()
     };
     match format {
         "json" => Ok([text.trim_ascii_end(), b"\n"].concat()),

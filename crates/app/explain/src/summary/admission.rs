@@ -176,7 +176,7 @@ fn creation(walk: &Walk) -> Vec<AdmissionStep> {
 fn error_status(walk: &Walk, code: u16) -> Json {
     let matches = matches!(ending::failure(walk.t), Some(Failure::Status { code: sent, .. }) if sent == code);
     let body = ending::response(walk.t).and_then(SpanRecord::output).filter(|_| matches);
-    body.and_then(|body| inspect::decode::object_json(body).ok()?).unwrap_or_default()
+    body.and_then(|body| inspect::object_json(body).ok()?).unwrap_or_default()
 }
 
 /// Returns the causes of a 422 response.

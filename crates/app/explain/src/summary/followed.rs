@@ -24,7 +24,7 @@ fn choose(walk: &Walk) -> Option<String> {
             let stages = [(Phase::Decode, Stage::Deserialize), (Phase::Cache, Stage::CacheRead)];
             let read = stages.into_iter().find_map(|(phase, stage)| walk.last(phase, stage)?.output());
             let decrypted = || walk.last(Phase::Decrypt, Stage::Decrypt)?.output();
-            let object = inspect::decode::object_json(read.or_else(decrypted)?).ok()??;
+            let object = inspect::object_json(read.or_else(decrypted)?).ok()??;
             field(&object, None, &Provenance::of_object(&object))
         }
         Action::Create | Action::Update | Action::Bind if kind(walk) != WriteKind::Delete => {

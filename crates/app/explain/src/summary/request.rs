@@ -8,7 +8,7 @@ use crate::walk::Walk;
 use apimachinery::codec;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::ObjectMeta;
-use inspect::{etcd_message, layers};
+use inspect::etcd_message;
 use protocol::explanation::{Action, Body, KeySummary, RequestSummary, RpcSummary};
 use protocol::query::Form;
 use sim::{SpanRecord, TraceRecord};
@@ -43,7 +43,7 @@ pub(super) fn http(walk: &Walk) -> Option<RequestSummary> {
 /// Returns the body of an HTTP request as a tree, whatever its format.
 pub(super) fn request_object(t: &TraceRecord) -> Option<Json> {
     let body = request_body(t)?;
-    inspect::decode::object_json(&body).ok().flatten().or_else(|| apimachinery::yaml::to_json(&body).ok())
+    inspect::object_json(&body).ok().flatten().or_else(|| apimachinery::yaml::to_json(&body).ok())
 }
 
 fn generate_name(t: &TraceRecord) -> Option<String> {
@@ -55,7 +55,7 @@ fn generate_name(t: &TraceRecord) -> Option<String> {
 fn body(bytes: &[u8]) -> Body {
     // A JSON patch is a list.
     let form =
-        layers::object_form(bytes).unwrap_or(if bytes.starts_with(b"[") { Form::Json } else { Form::Yaml });
+        inspect::object_form(bytes).unwrap_or(if bytes.starts_with(b"[") { Form::Json } else { Form::Yaml });
     let text = match form {
         Form::Json | Form::Yaml => bytes.to_vec(),
         _ => codec::proto::decode(bytes).map(|(_, object)| codec::json::to_text(&object)).unwrap_or_default(),

@@ -5,7 +5,7 @@ use crate::request_trace::info;
 use crate::walk::Walk;
 use apimachinery::json::Json;
 use bytes::Bytes;
-use inspect::decode::object_json;
+use inspect::object_json;
 use protocol::explanation::{Representation, RespondSummary, ResponseBody};
 use sim::SpanRecord;
 use trace::{Attribute, Phase, Stage, find};
@@ -80,7 +80,7 @@ fn stored(walk: &Walk) -> Option<Representation> {
         None => walk.last(Phase::Decrypt, Stage::Decrypt).and_then(|span| span.output().zip(span.input())),
     }?;
     Some(Representation {
-        form: inspect::layers::object_form(plain)?,
+        form: inspect::object_form(plain)?,
         api_version: object_json(plain).ok()??.str_at("apiVersion").to_owned(),
         bytes: stored.len(),
         encrypted: stored.starts_with(inspect::ENCRYPTED_PREFIX),

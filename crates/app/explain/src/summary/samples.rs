@@ -63,7 +63,7 @@ fn fields(
     bytes_in: &str,
     is_in_memory: bool,
 ) -> Option<Vec<Sample>> {
-    let object = inspect::decode::object_json(encoded).ok()??;
+    let object = inspect::object_json(encoded).ok()??;
     let value = |span: &FieldSpan| {
         let bytes = &encoded[span.value.clone()];
         if encoded[0] != b'{' {

@@ -60,7 +60,7 @@ pub(super) fn decoded(walk: &Walk) -> Option<CodecSummary> {
 
 fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
     let Some(encoded) = encoded else { return CodecSummary { form, values: 1, ..CodecSummary::default() } };
-    let object = inspect::decode::object_json(encoded).ok().flatten().unwrap_or_default();
+    let object = inspect::object_json(encoded).ok().flatten().unwrap_or_default();
     let json = object.to_vec();
     let texts = leaves(&json);
     let field = |span: FieldSpan| EncodedField {
@@ -176,7 +176,7 @@ fn cipher(
         }
     }
     let Some(plain) = plain else { return summary };
-    let object = inspect::decode::object_json(plain).ok().flatten().unwrap_or_default();
+    let object = inspect::object_json(plain).ok().flatten().unwrap_or_default();
     // Every provider keeps the position of the bytes within its ciphertext.
     let body = layout.range_of(encryption::PartKind::Ciphertext).map_or(0, |body| body.start);
     let field = |span: FieldSpan| CipherField {

@@ -7,7 +7,7 @@ use apimachinery::json::Json;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
-use inspect::decode::object_json;
+use inspect::object_json;
 use mvcc::Store;
 use protocol::query::ListingQuery;
 use protocol::query::picture::{FieldValue, ListedKey, Listing, Picture};

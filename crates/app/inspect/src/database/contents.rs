@@ -19,7 +19,7 @@ use wire::mvccpb::KeyValue;
 /// Returns why a value is not a Kubernetes object, if it should be one. Ciphertext is not examined.
 fn check_value(kv: &KeyValue) -> Result<(), String> {
     crate::later::require_uncompressed(&kv.value)?;
-    crate::decode::require_bounded(&kv.value)?;
+    crate::object::require_bounded(&kv.value)?;
     let value = &kv.value[..];
     if value.starts_with(PROTOBUF_PREFIX) {
         codec::proto::check(value).map_err(|e| e.to_string())

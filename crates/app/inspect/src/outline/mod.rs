@@ -11,8 +11,8 @@ mod object;
 mod tests;
 mod tree;
 
-pub(crate) use self::tree::last_name;
-use crate::layers::{find_head, object_form};
+use crate::layers::find_head;
+use crate::object_form;
 use protocol::query::outline::{Node, NodeKind, SegmentKind};
 use protocol::query::{Form, Layer, Value};
 

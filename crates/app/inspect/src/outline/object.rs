@@ -1,6 +1,7 @@
 //! Outlines a Kubernetes object in protobuf, JSON or CBOR, up to any damage.
 
 use super::{Draft, MAX_TEXT, escaped, text};
+use crate::layers::last_name;
 use crate::provenance::{LAST_APPLIED, Provenance};
 use apimachinery::codec::spans::{Content, Damage, FieldSpan, readable_spans};
 use apimachinery::codec::truncated;
@@ -76,7 +77,7 @@ fn parse(data: &[u8]) -> (Vec<FieldSpan>, Option<Draft>) {
     };
     let mistyped = spans.iter().position(has_wrong_wire_type).map(|index| Damage {
         offset: spans.split_off(index)[0].tag.start,
-        message: crate::decode::object_json(data).err().unwrap_or_default(),
+        message: crate::object_json(data).err().unwrap_or_default(),
     });
     let damaged =
         mistyped.or(damage).map(|damage| Draft::new(NodeKind::Damaged, damage.offset, damage.message));
@@ -94,7 +95,7 @@ pub(super) fn varint(bytes: &[u8]) -> u64 {
 impl Object<'_> {
     /// Returns the segments before a field's content.
     fn header(&self, span: &FieldSpan) -> [(SegmentKind, usize); 2] {
-        let key = || SegmentKind::Key(super::last_name(&span.path).to_owned());
+        let key = || SegmentKind::Key(last_name(&span.path).to_owned());
         let (first, second) = match self.form {
             Form::Protobuf => (
                 // The decoder keeps only the low bits of a number that damage has made too large.

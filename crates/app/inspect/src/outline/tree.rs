@@ -25,12 +25,6 @@ pub(super) fn build(drafts: Vec<Draft>, data: &[u8]) -> Vec<Node> {
     out.nodes
 }
 
-/// Returns the last key of a path: `b` for `a.b`, and `b.c` for `a["b.c"]`.
-pub(crate) fn last_name(path: &str) -> &str {
-    let quoted = path.strip_suffix("\"]").and_then(|path| path.rsplit_once("[\""));
-    quoted.or(path.rsplit_once('.')).map_or(path, |(_, name)| name)
-}
-
 /// Takes the drafts that are inside `parent`.
 fn nest(drafts: &mut Peekable<impl Iterator<Item = Draft>>, parent: Option<&Node>) -> Vec<Tree> {
     let mut trees = Vec::new();

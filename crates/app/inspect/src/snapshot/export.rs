@@ -1,7 +1,8 @@
 //! Decodes a stored value for use outside etcdscope.
 
-use crate::decode::{self, object_json};
+use crate::object::require_bounded;
 use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
+use crate::{decode, object_json};
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::proto;
 use apimachinery::json::Json;
@@ -67,7 +68,7 @@ impl Decrypter {
 
     /// Checks that an encrypted value decrypts to the start of an object, of any kind.
     pub fn check_key(&self, kv: &KeyValue) -> Result<(), ValueError> {
-        crate::layers::object_form(&self.decrypt(kv)?).map(drop).ok_or_else(wrong_key)
+        crate::object_form(&self.decrypt(kv)?).map(drop).ok_or_else(wrong_key)
     }
 
     /// Returns a warning if [`Decrypter::object`] lacks something that the value has.
@@ -84,7 +85,7 @@ impl Decrypter {
             other => other,
         })?;
         if plain.starts_with(PROTOBUF_PREFIX) {
-            decode::require_bounded(&plain).map_err(ValueError::Invalid)?;
+            require_bounded(&plain).map_err(ValueError::Invalid)?;
             let envelope = proto::check(&plain).and_then(|()| proto::envelope(&plain));
             return envelope.map(|envelope| envelope.gvk).map_err(|e| ValueError::Invalid(e.to_string()));
         }

@@ -293,8 +293,7 @@ impl Probe<'_> {
     pub fn has_field(&self, key: &str, field: &str) -> bool {
         let read = |kv: &Rc<KeyValue>| {
             let opened = self.world.with_apiserver(|s| store::decrypt_with(s, &kv.key, &kv.value));
-            let json =
-                opened.and_then(Result::ok).and_then(|b| inspect::decode::object_json(&b).ok().flatten());
+            let json = opened.and_then(Result::ok).and_then(|b| inspect::object_json(&b).ok().flatten());
             json.is_some_and(|j| j.at(field).is_some())
         };
         let found = self.world.with_store(|s| store::list(s, key)).unwrap_or_default();

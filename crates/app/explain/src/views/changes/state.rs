@@ -92,7 +92,7 @@ impl<'a> States<'a> {
 
     fn object(&self, key: &[u8], revision: i64) -> Result<Json, State> {
         let plain = (self.decrypt)(key, &self.value(key, revision)?).or(Err(State::Unknown))?;
-        inspect::decode::object_json(&plain).ok().flatten().ok_or(State::Unknown)
+        inspect::object_json(&plain).ok().flatten().ok_or(State::Unknown)
     }
 
     /// Returns a Pod that is stored as protobuf. A row can have thousands, so this avoids JSON.
