@@ -7,7 +7,7 @@ const MAX_NAME: usize = 90;
 
 /// Returns the start of a name or a key.
 pub(crate) fn shorten(name: &str) -> String {
-    name.char_indices().nth(MAX_NAME).map_or_else(|| name.to_owned(), |(end, _)| format!("{}…", &name[..end]))
+    cut(name, MAX_NAME)
 }
 
 /// Returns the start of an error.
@@ -16,8 +16,10 @@ pub(crate) fn first_line(error: &str) -> String {
     // kubectl apply describes the object on the lines between, and ends with the cause.
     let is_lead_in = first.starts_with("error when ") && first.ends_with(':');
     let line = error.lines().next_back().filter(|_| is_lead_in).unwrap_or(first);
-    let line = line.strip_prefix("error: ").unwrap_or(line);
-    line.char_indices()
-        .nth(MAX_MESSAGE)
-        .map_or_else(|| line.to_owned(), |(end, _)| format!("{}…", &line[..end]))
+    cut(line.strip_prefix("error: ").unwrap_or(line), MAX_MESSAGE)
+}
+
+/// Cuts a text to `max` characters, and marks the cut.
+pub(crate) fn cut(text: &str, max: usize) -> String {
+    text.char_indices().nth(max).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

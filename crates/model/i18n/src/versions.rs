@@ -4,6 +4,7 @@ use protocol::explanation::changes::{Verb, Write};
 use protocol::query::versions::{Bar, ReadResult};
 use protocol::query::{Key, KeyRow};
 
+use crate::excerpt::cut;
 use crate::headline::{Headline, Tone};
 use crate::{T, changes, key_text, msg, num, say};
 
@@ -93,8 +94,7 @@ fn row_headline(t: T, key: &Key, row: &KeyRow) -> Headline {
 
 /// Returns the start of a key's last segment.
 fn name(key: &[u8]) -> String {
-    let name = key_text(last_segment(key));
-    name.char_indices().nth(MAX_NAME).map_or(name.clone(), |(end, _)| format!("{}…", &name[..end]))
+    cut(&key_text(last_segment(key)), MAX_NAME)
 }
 
 /// Returns the name of a key or a group in the tree. A slash that ends no group is part of it, so `/z` is not `z`.
