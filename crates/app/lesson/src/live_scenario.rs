@@ -125,7 +125,7 @@ fn read_step(at: &Position) -> Result<Step, String> {
         .iter()
         .fold(file.to_owned(), |text, (name, value)| text.replace(&format!("<<{name}>>"), value));
     let json = apimachinery::yaml::to_json_strict(text.as_bytes()).map_err(|e| e.to_string())?;
-    // The text is left out, because the lines of problems are not worth finding in every frame.
+    // Diagnostics would index the text to find line numbers. This runs in every frame, so it gets none.
     let diagnostics = Diagnostics::new("", Rules::Strict);
     let steps = Node::root(&json, &diagnostics).get(name).items();
     let node = steps.get(at.step).ok_or("no such step")?;
