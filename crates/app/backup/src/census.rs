@@ -7,7 +7,7 @@ use crate::past::Past;
 use crate::{Backup, Selection, State};
 use apimachinery::catalog;
 use indexmap::IndexMap;
-use inspect::database::{Group, Row};
+use inspect::database::{Group, IndexedRow};
 use inspect::snapshot::Decrypter;
 use protocol::backup::{Census, Failure, KeyUse, KeyVerdict, ResourceVersions, ValueError};
 use std::collections::BTreeMap;
@@ -38,10 +38,11 @@ struct Tally {
 pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
     let state = backup.state(None, decrypter).expect("the latest revision is readable");
     let index = backup.snapshot.model.index();
-    let key_of = |row: &Row| index.history_of(row).map(|history| history.key);
+    let key_of = |row: &IndexedRow| index.history_of(row).map(|history| history.key);
     let is_object = |key| state.group(key).is_object();
-    let is_counted = |row: &&Row| key_of(row).is_some_and(|key| is_object(key) || !row.is_plaintext());
-    let rows: Vec<&Row> = index.rows().iter().filter(|row| !row.is_tombstone()).filter(is_counted).collect();
+    let is_counted = |row: &&IndexedRow| key_of(row).is_some_and(|key| is_object(key) || !row.is_plaintext());
+    let rows: Vec<&IndexedRow> =
+        index.rows().iter().filter(|row| !row.is_tombstone()).filter(is_counted).collect();
     let everything = Selection::default();
     let foreign = state.entries(&everything).filter(|entry| state.is_foreign(entry.history.key));
     let mut census = Census {
@@ -128,7 +129,7 @@ impl Tally {
     /// Counts a put. Returns the error of a live value that is damaged, or whose key the configuration lacks.
     fn count(
         &mut self,
-        row: &Row,
+        row: &IndexedRow,
         kv: Result<KeyValue, ValueError>,
         decrypter: &Decrypter,
     ) -> Option<ValueError> {

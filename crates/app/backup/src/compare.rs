@@ -9,7 +9,7 @@ use crate::{Entry, Selection, State};
 use apimachinery::json::Json;
 use apimachinery::types::corev1::Namespace;
 use explain::compare::Values;
-use inspect::database::Row;
+use inspect::database::IndexedRow;
 use inspect::decode::value_prefix;
 use inspect::object_json;
 use protocol::backup::{Change, ChangeKind, ComparisonSummary, Fields, ValueError};
@@ -43,7 +43,7 @@ pub enum Secrets {
 /// A key with its earlier and its later row. At least one exists.
 struct Pair<'a> {
     key: &'a [u8],
-    rows: [Option<&'a Row>; 2],
+    rows: [Option<&'a IndexedRow>; 2],
 }
 
 /// Passes each difference between an earlier and a later state to `report`: by namespace, with the Namespace itself
@@ -92,7 +92,7 @@ pub async fn compare(
 }
 
 impl<'a> Pair<'a> {
-    fn both(&self) -> Option<[&'a Row; 2]> {
+    fn both(&self) -> Option<[&'a IndexedRow; 2]> {
         Some([self.rows[0]?, self.rows[1]?])
     }
 }

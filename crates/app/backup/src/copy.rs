@@ -16,7 +16,7 @@ use apimachinery::types::networkingv1::ServiceCIDR;
 use bytes::Bytes;
 use cluster::World;
 use indexmap::IndexMap;
-use inspect::database::Row;
+use inspect::database::IndexedRow;
 use mvcc::backend::meta;
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
 use protocol::Config;
@@ -103,12 +103,12 @@ impl ClusterCopy {
 
 impl State<'_> {
     /// Returns the live rows that a copy would have, oldest first.
-    fn rows_to_copy(&self, namespace: Option<&str>) -> Vec<&Row> {
+    fn rows_to_copy(&self, namespace: Option<&str>) -> Vec<&IndexedRow> {
         let is_wanted =
             |key| namespace.is_none_or(|name| [b"", name.as_bytes()].contains(&self.group(key).namespace));
         let everything = Selection::default();
         let entries = self.entries(&everything).filter(|entry| is_wanted(entry.history.key));
-        let mut rows: Vec<&Row> = entries.filter_map(|entry| entry.live()).collect();
+        let mut rows: Vec<&IndexedRow> = entries.filter_map(|entry| entry.live()).collect();
         rows.sort_unstable_by_key(|row| row.bucket_key());
         rows.dedup_by_key(|row| row.bucket_key());
         rows

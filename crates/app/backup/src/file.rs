@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use futures::future::LocalBoxFuture;
-use inspect::database::Row;
+use inspect::database::IndexedRow;
 use inspect::snapshot::{self, Scan, Snapshot, decode_row};
 use protocol::backup::ValueError;
 use std::ops::Range;
@@ -62,14 +62,14 @@ impl Backup {
     }
 
     /// Reads one of this file's rows.
-    pub async fn read(&self, row: &Row) -> Result<KeyValue, ValueError> {
+    pub async fn read(&self, row: &IndexedRow) -> Result<KeyValue, ValueError> {
         decode_row(row, self.source.read(self.snapshot.range_of(row)).await.map_err(ValueError::Invalid)?)
     }
 
     /// Reads rows in the order of the file, and passes each to `visit` with its position in `rows`.
     pub(crate) async fn visit(
         &self,
-        rows: &[&Row],
+        rows: &[&IndexedRow],
         visit: &mut dyn FnMut(usize, Result<KeyValue, ValueError>),
     ) {
         let mut starts: Vec<(u64, usize)> =
@@ -96,7 +96,7 @@ impl Backup {
     }
 
     /// Reads rows that fit in memory together, such as one of the [`batches`].
-    pub(crate) async fn read_all(&self, rows: &[&Row]) -> Vec<Result<KeyValue, ValueError>> {
+    pub(crate) async fn read_all(&self, rows: &[&IndexedRow]) -> Vec<Result<KeyValue, ValueError>> {
         let mut values = vec![Ok(KeyValue::default()); rows.len()];
         self.visit(rows, &mut |index, value| values[index] = value).await;
         values

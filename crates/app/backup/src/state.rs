@@ -5,7 +5,7 @@ use crate::past::{Past, compacted};
 use apimachinery::catalog;
 use apimachinery::types::OrZero;
 use indexmap::IndexMap;
-use inspect::database::{Classifier, Group, History, Row};
+use inspect::database::{Classifier, Group, History, IndexedRow};
 use inspect::snapshot::{Decrypter, LookupError};
 use protocol::backup::{Identity, ValueError};
 use wire::mvccpb::KeyValue;
@@ -16,14 +16,14 @@ pub struct Entry<'a> {
     /// All rows of the key.
     pub history: History<'a>,
     /// The last put; `None` if the key was deleted and only its tombstone has survived a compaction.
-    pub put: Option<&'a Row>,
+    pub put: Option<&'a IndexedRow>,
     /// The revision that deleted the key, unless it exists.
     pub deleted: Option<i64>,
 }
 
 impl<'a> Entry<'a> {
     /// Returns the value of a key that exists.
-    pub fn live(&self) -> Option<&'a Row> {
+    pub fn live(&self) -> Option<&'a IndexedRow> {
         self.put.filter(|_| self.deleted.is_none())
     }
 }

@@ -25,7 +25,7 @@ const KINDS: [(&str, &[&str], ParseKind); 7] = [
             if !fails && !status.is_missing() {
                 status.report("requires `fails: true`");
             }
-            Some(Kind::Run(Run {
+            Some(Kind::Run(OfferedCommand {
                 line: line.required_template(),
                 terminal: node.get("terminal").number(1, 2, Some(1)) as TermId,
                 fails,
@@ -57,7 +57,7 @@ const WORDING: [&str; 4] = ["text", "unmet", "hints", "stage"];
 
 /// One thing that the learner does in a step.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Action {
+pub struct ActionSpec {
     pub kind: Kind,
     /// The instruction. A command, a control or a step can go without.
     pub text: Option<Text>,
@@ -95,7 +95,7 @@ pub enum Mistake {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Kind {
     /// By running a command.
-    Run(Run),
+    Run(OfferedCommand),
     /// By using the control of the page that makes these moves.
     Control(Vec<Move>),
     /// By stepping as far as this phase.
@@ -112,7 +112,7 @@ pub enum Kind {
 
 /// A command that the page offers.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Run {
+pub struct OfferedCommand {
     pub line: Template,
     pub terminal: TermId,
     /// It is meant to exit with an error.
@@ -134,7 +134,7 @@ pub fn is_same_line(a: &str, b: &str) -> bool {
     a.split_whitespace().eq(b.split_whitespace())
 }
 
-impl Run {
+impl OfferedCommand {
     /// Adapts the recorded requests to these values of the variables. The digest of a body is that of their defaults.
     pub fn vary<'a>(&mut self, values: impl Iterator<Item = &'a String>) {
         let line = self.line.fill(|_| Some(String::new())).unwrap_or_default();
@@ -143,9 +143,9 @@ impl Run {
     }
 }
 
-impl Action {
+impl ActionSpec {
     /// Parses an item of `actions`. Reports a diagnostic and returns `None` if it is of no known kind.
-    pub fn parse(node: &Node) -> Option<Action> {
+    pub fn parse(node: &Node) -> Option<ActionSpec> {
         let Some((name, fields, parse_kind)) =
             KINDS.into_iter().find(|(name, ..)| node.json.get(name).is_some())
         else {
@@ -169,7 +169,7 @@ impl Action {
         if matches!(kind, Kind::Find(_)) {
             node.get("wrong").required_if_strict();
         }
-        Some(Action {
+        Some(ActionSpec {
             text: if is_open || kind == Kind::Wait { Some(text.required_text()) } else { text.text() },
             mistakes: mistakes(node, &kind),
             kind,
@@ -188,7 +188,7 @@ impl Action {
     }
 
     /// Parses an item of `goals`.
-    pub fn parse_goal(node: &Node) -> Option<Action> {
+    pub fn parse_goal(node: &Node) -> Option<ActionSpec> {
         node.allow_fields(&["text", "cel", "enter", "wrong", "unmet", "now", "show"]);
         let (kind, field, foreign) = match node.get("enter").is_missing() {
             true => (Kind::Goal(Vec::new()), "cel", ["wrong"].as_slice()),
@@ -198,7 +198,7 @@ impl Action {
             node.get(name).report(format!("does not apply to a goal with `{field}`"));
         }
         let now = if kind == Kind::Enter { node.get("now") } else { node.get("now").required_if_strict() };
-        Some(Action {
+        Some(ActionSpec {
             text: Some(node.get("text").required_text()),
             cel: Some(node.get(field).program()?),
             unmet: node.get("unmet").text(),
@@ -232,7 +232,7 @@ impl Action {
 
     /// Reports whether the learner has to do it, where the other kinds need only a button or a selection.
     pub fn is_own(&self) -> bool {
-        matches!(self.kind, Kind::Goal(_) | Kind::Enter | Kind::Run(Run { is_typed: true, .. }))
+        matches!(self.kind, Kind::Goal(_) | Kind::Enter | Kind::Run(OfferedCommand { is_typed: true, .. }))
     }
 
     /// Returns everything that the learner may read about it.

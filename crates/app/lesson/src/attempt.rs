@@ -6,9 +6,9 @@
 //! one of its keep conditions is broken.
 //! Evaluation is tied to simulation events, so a replay gives the same result however the host slices time.
 
-use crate::action::{Action, Kind};
+use crate::action::{ActionSpec, Kind};
 use crate::evidence::view_of;
-use crate::format::{Lesson, Step};
+use crate::format::{Lesson, StepSpec};
 use crate::goal_context::GoalContext;
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::input_history::InputHistory;
@@ -85,12 +85,16 @@ impl StepState {
         Position { event: self.event, inputs: self.inputs }
     }
 
-    pub(crate) fn is_asking(&self, step: &Step) -> bool {
+    pub(crate) fn is_asking(&self, step: &StepSpec) -> bool {
         step.predict.is_some() && self.choice.is_none()
     }
 
     /// Returns the step's evidence in the cluster as it is, which by default is the last correct selection.
-    pub(crate) fn find_evidence(&self, step: &Step, scope: &GoalScope) -> Option<Result<Evidence, String>> {
+    pub(crate) fn find_evidence(
+        &self,
+        step: &StepSpec,
+        scope: &GoalScope,
+    ) -> Option<Result<Evidence, String>> {
         if let Some(evidence) = &step.evidence {
             return Some(evidence.resolve(scope));
         }
@@ -162,13 +166,13 @@ impl Attempt {
     }
 
     /// Returns the current step, or `None` if the lesson is done.
-    pub fn current(&self) -> Option<(&Step, &StepState)> {
+    pub fn current(&self) -> Option<(&StepSpec, &StepState)> {
         let state = self.steps.last().filter(|_| !self.done)?;
         Some((&self.lesson.steps[self.steps.len() - 1], state))
     }
 
     /// Returns the first action of the current step that is not met, unless the prediction comes before it.
-    pub(crate) fn current_action(&self) -> Option<(&Action, &ActionState)> {
+    pub(crate) fn current_action(&self) -> Option<(&ActionSpec, &ActionState)> {
         let (step, state) = self.current().filter(|(step, state)| !state.is_asking(step))?;
         state.next_action().map(|index| (&step.actions[index], &state.actions[index]))
     }

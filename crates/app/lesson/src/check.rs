@@ -4,7 +4,7 @@ use crate::action;
 use crate::advice;
 use crate::check_offer::{self, Finding, stuck};
 use crate::check_slips::{self, Slip};
-use crate::format::{Branch, Lesson, Obstacle, Step};
+use crate::format::{Branch, Lesson, Obstacle, StepSpec};
 use crate::lesson_session::LessonSession;
 use crate::moves::Move;
 use crate::pace::{FIRST_READING, Pace, READING};
@@ -82,7 +82,7 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
     }
     // A challenge can have a goal that is true at the start, and has to be true again at the end.
     let is_needed = |step: usize| {
-        let Step { is_challenge, actions, ordered, .. } = &lesson.steps[step];
+        let StepSpec { is_challenge, actions, ordered, .. } = &lesson.steps[step];
         rules == Rules::Basic
             && *is_challenge
             && (0..actions.len() - ordered).any(|goal| !idle_goals.contains(&(step, goal)))
@@ -234,7 +234,7 @@ fn play_steps(
 
 /// Plays the actions and the solution of the step with this index. Fails unless the step then ends.
 fn play_solution(
-    step: &Step,
+    step: &StepSpec,
     index: usize,
     player: &mut Player,
     problems: &Diagnostics,

@@ -1,8 +1,8 @@
 //! Plays a step as the page offers it, one action at a time, and checks each action on the way.
 
-use crate::action::{Action, Kind, Mistake};
+use crate::action::{ActionSpec, Kind, Mistake};
 use crate::attempt::Attempt;
-use crate::format::Step;
+use crate::format::StepSpec;
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::pace::READING;
 use crate::player::{Player, is_broken};
@@ -54,9 +54,9 @@ pub fn reason_unmet(player: &Player) -> String {
         return reason.trim_end().to_owned();
     }
     match state.next_action().map(|index| (&step.actions[index], &state.actions[index].error)) {
-        Some((Action { cel: Some(cel), .. }, error)) if error.is_empty() => cel.source().to_owned(),
-        Some((Action { cel: Some(cel), .. }, error)) => format!("{} ({error})", cel.source()),
-        Some((Action { kind: Kind::Run(_), .. }, _)) => "its command has not run as it should".to_owned(),
+        Some((ActionSpec { cel: Some(cel), .. }, error)) if error.is_empty() => cel.source().to_owned(),
+        Some((ActionSpec { cel: Some(cel), .. }, error)) => format!("{} ({error})", cel.source()),
+        Some((ActionSpec { kind: Kind::Run(_), .. }, _)) => "its command has not run as it should".to_owned(),
         Some((_, error)) => format!("it was not done {error}").trim_end().to_owned(),
         None if state.is_asking(step) => "its question is not answered".to_owned(),
         None => "it waits for `continue`".to_owned(),
@@ -79,7 +79,7 @@ pub fn stuck(player: &Player) -> String {
 /// # Errors
 /// Reports the first action that does not work.
 pub fn play_step(
-    step: &Step,
+    step: &StepSpec,
     index: usize,
     player: &mut Player,
     problems: &Diagnostics,
@@ -120,7 +120,7 @@ pub fn play_step(
 }
 
 fn play_action(
-    action: &Action,
+    action: &ActionSpec,
     view: Option<&ViewSelection>,
     player: &mut Player,
     problems: &Diagnostics,
@@ -168,7 +168,7 @@ fn play_action(
 
 /// Checks that a find action has an answer, and under the strict rules that it also has a wrong one.
 fn check_find(
-    action: &Action,
+    action: &ActionSpec,
     view: Option<&ViewSelection>,
     player: &Player,
     strict: bool,
@@ -194,7 +194,7 @@ fn check_find(
 }
 
 /// Returns whether a likely wrong answer meets its action, or why the cluster does not have it.
-fn is_accepted(action: &Action, mistake: &Mistake, scope: &GoalScope) -> Result<bool, String> {
+fn is_accepted(action: &ActionSpec, mistake: &Mistake, scope: &GoalScope) -> Result<bool, String> {
     let mut state = progress::ActionState::default();
     match mistake {
         Mistake::Find(targets) => state.select(action, &targets[0].resolve(scope)?, scope),
@@ -204,7 +204,7 @@ fn is_accepted(action: &Action, mistake: &Mistake, scope: &GoalScope) -> Result<
 }
 
 /// Checks that each likely wrong answer exists, and that it is wrong.
-fn check_mistakes(action: &Action, scope: &GoalScope) -> Result<(), String> {
+fn check_mistakes(action: &ActionSpec, scope: &GoalScope) -> Result<(), String> {
     for (n, (mistake, why)) in action.mistakes.iter().enumerate() {
         let fail = |reason: &str| format!("wrong[{n}]: {reason}");
         if is_accepted(action, mistake, scope).map_err(|reason| fail(&reason))? {

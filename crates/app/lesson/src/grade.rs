@@ -5,7 +5,7 @@
 //!
 //! An assignment's variant is not taken from the file either: it is drawn again for the name in the result.
 
-use crate::action::Action;
+use crate::action::ActionSpec;
 use crate::format::Lesson;
 use crate::lesson_session::parse;
 use crate::markup::Text;
@@ -258,9 +258,9 @@ fn first_mismatch(claimed: &[Claim], found: &[Claim]) -> Option<String> {
 /// Lists the goals and questions. Those of the steps that were `shown` have their placeholders filled.
 fn outline(lesson: &Lesson, shown: &[page::Step], lang: Lang) -> Outline {
     let line = |text: &Text| text.get(lang).line(&|_| UNKNOWN.to_owned());
-    let step = |(index, step): (usize, &crate::format::Step)| {
+    let step = |(index, step): (usize, &crate::format::StepSpec)| {
         let shown = shown.get(index);
-        let goal = |(n, action): (usize, &Action)| {
+        let goal = |(n, action): (usize, &ActionSpec)| {
             let text = shown.map(|step| step.actions[n].text.clone());
             text.filter(|text| !text.is_empty()).unwrap_or_else(|| describe(action, lang, UNKNOWN))
         };

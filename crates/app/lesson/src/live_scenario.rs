@@ -33,7 +33,7 @@ const LINE_TIMEOUT: u64 = 60_000_000_000;
 /// The same for a command that the user runs in the scenario's terminal.
 const BUSY_TIMEOUT: u64 = 5_000_000_000;
 
-pub(crate) struct Step {
+pub(crate) struct LiveStep {
     pub caption: Caption,
     remember: Vec<(String, Program)>,
     pub moves: Vec<Move>,
@@ -101,7 +101,7 @@ fn advance(turn: &mut Turn, session: &Session) -> Result<State, String> {
 }
 
 /// Reads the step at a position, and first adds the values that it remembers, unless the position has them.
-pub(crate) fn begin_step(at: &mut Position, session: &Session) -> Result<Step, String> {
+pub(crate) fn begin_step(at: &mut Position, session: &Session) -> Result<LiveStep, String> {
     let mut step = read_step(at)?;
     step.remember.retain(|(name, _)| at.values.iter().all(|(known, _)| known != name));
     if step.remember.is_empty() {
@@ -115,7 +115,7 @@ pub(crate) fn begin_step(at: &mut Position, session: &Session) -> Result<Step, S
     read_step(at)
 }
 
-fn read_step(at: &Position) -> Result<Step, String> {
+fn read_step(at: &Position) -> Result<LiveStep, String> {
     let (file, name) = match at.scenario {
         ScenarioId::Example(example) => (EXAMPLES, example.name()),
         ScenarioId::Raft(scenario) => (RAFT, scenario.name()),
@@ -131,7 +131,7 @@ fn read_step(at: &Position) -> Result<Step, String> {
     let node = steps.get(at.step).ok_or("no such step")?;
     node.allow_fields(&["note", "remember", "slow", "moves"]);
     let (note, is_slow) = (translated(&node.get("note")), node.get("slow").boolean(false));
-    let step = Step {
+    let step = LiveStep {
         caption: Caption { steps: steps.len(), note, is_slow },
         remember: node.get("remember").programs(),
         moves: node.get("moves").items().iter().filter_map(read_move).collect(),

@@ -1,6 +1,6 @@
 //! Decides whether one action is met, and says why a try did not meet it.
 
-use crate::action::{Action, Kind, Mistake, Run, is_same_line};
+use crate::action::{ActionSpec, Kind, Mistake, OfferedCommand, is_same_line};
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::sent_requests;
 use crate::target::{self, Target};
@@ -49,7 +49,7 @@ pub struct ActionState {
     pub(crate) selected: Option<Selection>,
     /// The value that met it.
     pub(crate) entered: Option<String>,
-    /// The index in [`Action::mistakes`] of the last answer, if it is one of them.
+    /// The index in [`ActionSpec::mistakes`] of the last answer, if it is one of them.
     pub(crate) mistake: Option<usize>,
     /// The position before the input that began it: Play for a wait, and otherwise the first after its turn came.
     pub(crate) began: Option<Position>,
@@ -84,7 +84,7 @@ pub fn has_failed(command: &CommandRecord) -> bool {
     matches!(command.status, Some(1..=128))
 }
 
-impl Run {
+impl OfferedCommand {
     /// Reports whether its command has succeeded, or has failed in the way that it is meant to.
     pub fn has_ended_as_meant(&self, command: &CommandRecord, sent: &[SentRequest]) -> bool {
         has_failed(command) == self.fails
@@ -106,12 +106,12 @@ impl ActionState {
     ///
     /// # Errors
     /// Names a placeholder that had no value then.
-    pub fn line(&self, run: &Run) -> Result<String, String> {
+    pub fn line(&self, run: &OfferedCommand) -> Result<String, String> {
         run.line.fill(|program| self.captured.as_ref()?.get(program.source()).cloned())
     }
 
     /// Evaluates an action whose turn has come.
-    pub(crate) fn evaluate(&mut self, action: &Action, scope: &GoalScope, tries: &Tries) {
+    pub(crate) fn evaluate(&mut self, action: &ActionSpec, scope: &GoalScope, tries: &Tries) {
         if self.captured.is_none() {
             self.captured = Some(capture(scope, action.early_programs()));
         }
@@ -166,7 +166,13 @@ impl ActionState {
         self.miss.take_if(|_| self.met);
     }
 
-    fn run(&mut self, run: &Run, cel: Option<&Program>, scope: &GoalScope, tries: &Tries) -> Verdict {
+    fn run(
+        &mut self,
+        run: &OfferedCommand,
+        cel: Option<&Program>,
+        scope: &GoalScope,
+        tries: &Tries,
+    ) -> Verdict {
         let line = self.line(run);
         let is_offered =
             |command: &CommandRecord| line.as_ref().is_ok_and(|line| is_command_of(line, command));
@@ -211,7 +217,7 @@ impl ActionState {
     }
 
     /// Judges a selection. It is ignored unless the action asks for its kind.
-    pub(crate) fn select(&mut self, action: &Action, selection: &Selection, scope: &GoalScope) {
+    pub(crate) fn select(&mut self, action: &ActionSpec, selection: &Selection, scope: &GoalScope) {
         match &action.kind {
             // The phases on the way are not wrong.
             Kind::Step(phase) => self.met = selection.is_phase(*phase),
@@ -237,7 +243,7 @@ impl ActionState {
     }
 
     /// Judges a value. It is ignored unless the action asks for one.
-    pub(crate) fn enter(&mut self, action: &Action, text: &str, scope: &GoalScope) {
+    pub(crate) fn enter(&mut self, action: &ActionSpec, text: &str, scope: &GoalScope) {
         let (Kind::Enter, Some(right), false) = (&action.kind, &action.cel, self.met) else { return };
         let text: String = text.trim().chars().take(MAX_VALUE).collect();
         let is_in = |values: &[String]| values.iter().any(|value| is_same_value(value, &text));
@@ -291,7 +297,7 @@ pub fn values(program: &Program, scope: &GoalScope) -> Result<Vec<String>, Strin
 }
 
 /// Returns a value that meets an enter action. Fails like [`solution`].
-pub fn value(action: &Action, scope: &GoalScope) -> Result<String, String> {
+pub fn value(action: &ActionSpec, scope: &GoalScope) -> Result<String, String> {
     let right =
         action.cel.as_ref().filter(|_| action.kind == Kind::Enter).ok_or("it is not met by a value")?;
     Ok(values(right, scope)?.swap_remove(0))
@@ -301,7 +307,7 @@ pub fn value(action: &Action, scope: &GoalScope) -> Result<String, String> {
 ///
 /// # Errors
 /// Says why the cluster has none.
-pub fn solution(action: &Action, scope: &GoalScope) -> Result<Selection, String> {
+pub fn solution(action: &ActionSpec, scope: &GoalScope) -> Result<Selection, String> {
     match &action.kind {
         Kind::Step(phase) => Ok(Selection::Phase(*phase)),
         Kind::Find(targets) => targets

@@ -1,9 +1,9 @@
 //! Renders an attempt for the lesson panel. Nothing that is still to be revealed leaves the engine.
 
-use crate::action::{Action, Kind};
+use crate::action::{ActionSpec, Kind};
 use crate::advice;
 use crate::attempt::{Attempt, StepState};
-use crate::format::{Lesson, Predict, Step};
+use crate::format::{Lesson, Predict, StepSpec};
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::keep::{Keep, KeepState};
 use crate::markup::{Markup, Text, UNKNOWN};
@@ -69,7 +69,7 @@ pub fn recap(lesson: &Lesson, lang: Lang) -> Option<page::Recap> {
 }
 
 /// Returns the text of an action, or else what it does, with `blank` in place of each placeholder.
-pub fn describe(action: &Action, lang: Lang, blank: &str) -> Line {
+pub fn describe(action: &ActionSpec, lang: Lang, blank: &str) -> Line {
     match (&action.text, &action.kind) {
         (Some(text), _) => text.get(lang).line(&|_| blank.to_owned()),
         (None, Kind::Run(run)) => {
@@ -113,7 +113,7 @@ struct StepRenderer<'a> {
     attempt: &'a Attempt,
     /// Counted from 1.
     number: u16,
-    step: &'a Step,
+    step: &'a StepSpec,
     state: &'a StepState,
     ended: bool,
     lang: Lang,
@@ -228,7 +228,7 @@ impl StepRenderer<'_> {
     }
 
     /// Returns the ID of the command that has caused the write that an action asks for.
-    fn command_of_solution(&self, action: &Action) -> Option<u64> {
+    fn command_of_solution(&self, action: &ActionSpec) -> Option<u64> {
         let page::Selection::Write(id) = progress::solution(action, &self.scope).ok()? else { return None };
         self.scope.session.world().sim().journal().records().get(id)?.commands.last().copied()
     }
@@ -354,7 +354,7 @@ impl StepRenderer<'_> {
     }
 
     /// Returns the moves that solve a goal.
-    fn moves<'a>(&'a self, action: &'a Action) -> &'a [Move] {
+    fn moves<'a>(&'a self, action: &'a ActionSpec) -> &'a [Move] {
         match &action.kind {
             Kind::Goal(moves) if moves.is_empty() => &self.step.solution,
             Kind::Goal(moves) => moves,
@@ -362,7 +362,7 @@ impl StepRenderer<'_> {
         }
     }
 
-    fn has_solution(&self, action: &Action) -> bool {
+    fn has_solution(&self, action: &ActionSpec) -> bool {
         !self.attempt.lesson.hides_solutions
             && (action.is_find() || action.kind == Kind::Enter || !self.inputs(self.moves(action)).is_empty())
     }

@@ -81,7 +81,7 @@ impl LessonVersion {
 
 /// Returns one claim per step, including steps that have not started.
 pub fn claims(attempt: &Attempt) -> Vec<Claim> {
-    let claim = |(i, step): (usize, &crate::format::Step)| match attempt.steps.get(i) {
+    let claim = |(i, step): (usize, &crate::format::StepSpec)| match attempt.steps.get(i) {
         Some(b) => Claim {
             choice: b.choice,
             hints: b.hints_used(),
@@ -96,7 +96,7 @@ pub fn claims(attempt: &Attempt) -> Vec<Claim> {
     attempt.lesson.steps.iter().enumerate().map(claim).collect()
 }
 
-fn not_started(step: &crate::format::Step) -> Claim {
+fn not_started(step: &crate::format::StepSpec) -> Claim {
     Claim { goals: vec![false; step.actions.len()], ..Claim::default() }
 }
 

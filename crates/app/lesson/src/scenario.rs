@@ -25,13 +25,13 @@ pub struct Scenario {
     pub config: Config,
     /// The `files`, followed by the `setup`.
     pub(crate) setup: Vec<Move>,
-    pub(crate) steps: Vec<Step>,
+    pub(crate) steps: Vec<ScenarioStep>,
     evidence: Evidence,
     /// The file that the editor shows, if the scenario chooses one.
     open: Option<String>,
 }
 
-pub(crate) struct Step {
+pub(crate) struct ScenarioStep {
     /// What it does, in Markdown; empty unless it is in one language.
     pub note: String,
     pub moves: Vec<Move>,
@@ -69,7 +69,7 @@ impl Scenario {
         }
         let files = files.into_iter().map(|(path, text)| Move::File { path, text });
         let setup = files.chain(moves(&node.get("setup"))).collect();
-        let steps: Vec<Step> = node.get("steps").items().iter().map(step).collect();
+        let steps: Vec<ScenarioStep> = node.get("steps").items().iter().map(step).collect();
         if steps.iter().all(|step| step.claims.is_empty()) {
             node.get("steps").report("needs `claims` for what the answer says");
         }
@@ -142,7 +142,7 @@ fn moves(node: &Node) -> Vec<Move> {
 }
 
 /// Reads a step. An answer prints only commands, so its `note` must describe any other move.
-fn step(node: &Node) -> Step {
+fn step(node: &Node) -> ScenarioStep {
     node.allow_fields(&["note", "moves", "claims"]);
     let moves = moves(&node.get("moves").required_if_strict());
     for m in &moves {
@@ -158,5 +158,9 @@ fn step(node: &Node) -> Step {
         }
     }
     let note = node.get("note").json.as_str().unwrap_or_default().to_owned();
-    Step { note, moves, claims: node.get("claims").items().iter().filter_map(Node::program).collect() }
+    ScenarioStep {
+        note,
+        moves,
+        claims: node.get("claims").items().iter().filter_map(Node::program).collect(),
+    }
 }

@@ -1,7 +1,7 @@
 //! Decides which request a step is about, so that a later command does not replace it on screen.
 
-use crate::action::{Action, Kind};
-use crate::format::Step;
+use crate::action::{ActionSpec, Kind};
+use crate::format::StepSpec;
 use crate::target::Target;
 use protocol::TraceId;
 use session::Session;
@@ -23,7 +23,7 @@ impl StepRequests {
 
     /// Records the request of the command that has met an action, the last write and the last request, since one line
     /// can have all three.
-    pub fn action_met(&mut self, action: &Action, session: &Session) {
+    pub fn action_met(&mut self, action: &ActionSpec, session: &Session) {
         let after = core::mem::replace(&mut self.after, session.probe().newest_trace());
         if !matches!(action.kind, Kind::Run(_) | Kind::Goal(_)) {
             return;
@@ -38,7 +38,7 @@ impl StepRequests {
     }
 
     /// Returns the latest request that has the phases that a step asks for, or `None` if it asks for none.
-    pub fn of(&self, step: &Step) -> Option<TraceId> {
+    pub fn of(&self, step: &StepSpec) -> Option<TraceId> {
         let phases = phases(step);
         let count = |pipeline: Pipeline| {
             phases.iter().filter(|phase| pipeline.counterpart(**phase).is_some()).count()
@@ -49,8 +49,8 @@ impl StepRequests {
 }
 
 /// Returns the phases that a step has the learner select or step to, and that of its evidence.
-pub fn phases(step: &Step) -> Vec<Phase> {
-    let of_action = |action: &Action| match &action.kind {
+pub fn phases(step: &StepSpec) -> Vec<Phase> {
+    let of_action = |action: &ActionSpec| match &action.kind {
         Kind::Step(phase) => Some(*phase),
         Kind::Find(targets) => targets[0].phase(),
         _ => None,

@@ -4,7 +4,7 @@
 //! following ones, may then use it. Only English prose is checked: code is what a program prints, and Korean and
 //! Japanese have no boundaries between a term and the words that contain it.
 
-use crate::format::{Lesson, Step};
+use crate::format::{Lesson, StepSpec};
 use crate::markup::Text;
 use crate::reader::{Diagnostics, Rules};
 use apimachinery::json::Json;
@@ -62,7 +62,7 @@ pub fn check(text: &str, earlier: &[String]) -> Vec<Problem> {
 
 /// Returns the path and the texts of each step, and of the recap.
 fn parts(lesson: &Lesson) -> Vec<(String, Vec<&Text>)> {
-    let step = |(index, step)| (format!("steps[{index}]"), Step::texts(step).collect());
+    let step = |(index, step)| (format!("steps[{index}]"), StepSpec::texts(step).collect());
     let recap = lesson.recap.iter().map(|recap| {
         let review = recap.review.iter().flat_map(|review| review.texts());
         ("recap".to_owned(), recap.points.iter().chain(review).collect())

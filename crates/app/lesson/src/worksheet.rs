@@ -4,7 +4,7 @@
 //! solution, in the default variant.
 
 use crate::action::Kind;
-use crate::format::Step;
+use crate::format::StepSpec;
 use crate::lesson_session::parse;
 use crate::markup::Text;
 use crate::player::Player;
@@ -58,7 +58,7 @@ pub fn solved_worksheet(exercise: &str, lang: Lang) -> Result<Vec<Block>, String
 }
 
 /// Returns the heading, instructions, question and tasks of a step, with the values that were `shown`, if any.
-fn tasks(index: usize, step: &Step, shown: Option<&page::Step>, lang: Lang, is_key: bool) -> Vec<Block> {
+fn tasks(index: usize, step: &StepSpec, shown: Option<&page::Step>, lang: Lang, is_key: bool) -> Vec<Block> {
     let line = |text: &Text| text.get(lang).line(&|_| BLANK.to_owned());
     let (title, paragraphs) = match shown {
         Some(shown) => (shown.title.clone(), shown.text.clone()),

@@ -29,7 +29,8 @@ fn requests(workload: Workload) -> Value {
 }
 
 fn result(workload: Workload) -> Value {
-    let mut run = sizing::Run::start(Plan { parameters: workload.0, divisor: 1 }).expect("a tier is valid");
+    let mut run =
+        sizing::SizingRun::start(Plan { parameters: workload.0, divisor: 1 }).expect("a tier is valid");
     let measured = run.finish().measured;
     assert_eq!(measured.first_error, None);
     let world = run.world();

@@ -1,7 +1,7 @@
 //! The clients that send a [`Workload`] to the simulated API server, and what they observe.
 
 use crate::histogram::Histogram;
-use crate::workload::{Action, Step, Workload};
+use crate::workload::{Action, Occurrence, Workload};
 use apimachinery::codec::{json, proto};
 use apimachinery::json::Json;
 use cluster::ApiServerInstance;
@@ -116,7 +116,7 @@ impl Generator {
         }
     }
 
-    async fn perform(self, step: Step) {
+    async fn perform(self, step: Occurrence) {
         let changed = if let Action::Change(resource) = step.action { Some(resource) } else { None };
         self.observed.borrow_mut().reads += u64::from(changed.is_none());
         for request in step.requests {

@@ -8,7 +8,7 @@
 //!                                 Measured ◀─────┴─────▶ projection ─▶ Projected
 //! ```
 //!
-//! [`Run`] drives these in bounded slices. `docs/SIZING.md` describes the load and the formulas.
+//! [`SizingRun`] drives these in bounded slices. `docs/SIZING.md` describes the load and the formulas.
 
 #![warn(missing_docs)]
 
@@ -24,4 +24,4 @@ pub mod workload;
 
 pub use csv::csv;
 pub use objects::key_prefix;
-pub use run::Run;
+pub use run::SizingRun;

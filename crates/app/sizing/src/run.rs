@@ -10,7 +10,7 @@ use protocol::sizing::{Parameters, Phase, Plan, Progress, Report, SAMPLE_SECONDS
 use sim::{Detail, Duration, Time};
 
 /// A run of the sizing lab. Its result does not depend on how it is divided into slices.
-pub struct Run {
+pub struct SizingRun {
     plan: Plan,
     workload: Workload,
     world: World,
@@ -39,12 +39,12 @@ fn config(p: &Parameters) -> Config {
     }
 }
 
-impl Run {
+impl SizingRun {
     /// Starts a cluster for `plan`. The caller decides whether it fits in memory.
     ///
     /// # Errors
     /// A message that names the limit if a parameter is out of range.
-    pub fn start(plan: Plan) -> Result<Run, String> {
+    pub fn start(plan: Plan) -> Result<SizingRun, String> {
         plan.parameters.validate().map_err(|error| error.to_string())?;
         let workload = Workload(plan.measured());
         let world = World::boot(config(&workload.0), None)?;
@@ -54,7 +54,7 @@ impl Run {
         world.sim().run_until_time(world.sim().now() + Duration::from_secs(1));
         let empty_bytes = meter::database_size(&world);
         let generator = Generator::start(world.sim(), workload);
-        Ok(Run { plan, workload, world, generator, empty_bytes, meter: None, reported: 0 })
+        Ok(SizingRun { plan, workload, world, generator, empty_bytes, meter: None, reported: 0 })
     }
 
     /// Runs at most `max_events` simulation events. Returns the progress, or the report once the run has ended.

@@ -33,7 +33,7 @@ const ACTIONS: [Action; 6] = [
 ];
 
 /// One occurrence of an action.
-pub struct Step {
+pub struct Occurrence {
     /// The time since the steady load began.
     pub at: Duration,
     /// What the requests do.
@@ -93,7 +93,7 @@ impl Workload {
     }
 
     /// Returns the steady load in order of time. Each action is spread evenly and takes its objects in turn.
-    pub fn steps(self) -> impl Iterator<Item = Step> {
+    pub fn steps(self) -> impl Iterator<Item = Occurrence> {
         let end = Duration::from_secs(u64::from(self.0.duration_minutes) * 60);
         let mut counts = ACTIONS.map(|action| (action, 0));
         std::iter::from_fn(move || {
@@ -102,7 +102,7 @@ impl Workload {
             let (at, action, n) = upcoming.min_by_key(|(at, ..)| *at).filter(|(at, ..)| *at < end)?;
             let requests = self.requests(action, *n, at);
             *n += 1;
-            Some(Step { at, action, requests })
+            Some(Occurrence { at, action, requests })
         })
     }
 

@@ -3,7 +3,7 @@
 use protocol::sizing::{
     MarkKind, Measured, Parameters, Phase, Plan, Report, Resource, ResourceUsage, Tier, Update,
 };
-use sizing::Run;
+use sizing::SizingRun;
 
 /// Per minute: 60 Lease renewals, 6 Pod replacements, 1 ConfigMap update, 10 gets and 6 lists.
 fn tiny() -> Parameters {
@@ -20,7 +20,7 @@ fn tiny() -> Parameters {
 }
 
 fn run(parameters: Parameters) -> Report {
-    Run::start(Plan { parameters, divisor: 1 }).unwrap().finish()
+    SizingRun::start(Plan { parameters, divisor: 1 }).unwrap().finish()
 }
 
 fn usage(measured: &Measured, resource: Resource) -> ResourceUsage {
@@ -64,7 +64,7 @@ fn sends_the_load_that_the_parameters_describe() {
 
 #[test]
 fn slices_do_not_change_the_result() {
-    let mut sliced = Run::start(Plan { parameters: tiny(), divisor: 1 }).unwrap();
+    let mut sliced = SizingRun::start(Plan { parameters: tiny(), divisor: 1 }).unwrap();
     let mut updates = Vec::new();
     let (report, csv) = loop {
         match sliced.advance(97) {
@@ -137,7 +137,7 @@ fn compaction_stops_the_growth_at_the_projected_size() {
 fn a_scaled_down_run_projects_the_full_one() {
     let parameters =
         Parameters { nodes: 120, pods: 1_200, pod_churn_percent: 2, configmap_updates: 12, ..tiny() };
-    let scaled = Run::start(Plan { parameters, divisor: 4 }).unwrap().finish();
+    let scaled = SizingRun::start(Plan { parameters, divisor: 4 }).unwrap().finish();
     assert_eq!((scaled.measured.parameters.pods, scaled.projected.requested.pods), (300, 1_200));
     let (projected, full) = (scaled.projected.requested, run(parameters).measured);
     let size = projected.initial_bytes + (projected.growth_bytes_per_second * 60.0) as u64;
@@ -157,6 +157,6 @@ fn reports_objects_that_exceed_the_quota() {
 
 #[test]
 fn refuses_parameters_out_of_range() {
-    let error = Run::start(Plan { parameters: Parameters { nodes: 0, ..tiny() }, divisor: 1 }).err();
+    let error = SizingRun::start(Plan { parameters: Parameters { nodes: 0, ..tiny() }, divisor: 1 }).err();
     assert_eq!(error.as_deref(), Some("nodes must be a whole number from 1 to 5000"));
 }

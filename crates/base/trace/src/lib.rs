@@ -49,4 +49,4 @@ pub use read::{
 pub use request::{Client, Request};
 pub use safeguards::{Safeguard, Safeguards};
 pub use stage::Stage;
-pub use text::Row;
+pub use text::AttributeRow;

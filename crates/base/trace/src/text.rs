@@ -28,7 +28,7 @@ impl Stage {
 
 /// The values that a span has for one attribute key.
 #[derive(Debug)]
-pub struct Row {
+pub struct AttributeRow {
     /// The exported attribute key.
     pub key: &'static str,
     /// At least one value, in recording order.
@@ -39,7 +39,7 @@ pub struct Row {
 
 impl Attributes {
     /// Formats the attributes, with keys in order of first appearance.
-    pub fn rows(&self) -> Vec<Row> {
+    pub fn rows(&self) -> Vec<AttributeRow> {
         let mut rows = Rows(Vec::new());
         for attribute in &self.0 {
             rows.attribute(attribute);
@@ -48,13 +48,13 @@ impl Attributes {
     }
 }
 
-struct Rows(Vec<Row>);
+struct Rows(Vec<AttributeRow>);
 
 impl Rows {
     fn push(&mut self, key: &'static str, value: &dyn Display, export_only: bool) -> &mut Rows {
         match self.0.iter_mut().find(|row| row.key == key) {
             Some(row) => row.values.push(value.to_string()),
-            None => self.0.push(Row { key, values: vec![value.to_string()], export_only }),
+            None => self.0.push(AttributeRow { key, values: vec![value.to_string()], export_only }),
         }
         self
     }

@@ -140,7 +140,7 @@ impl Options {
 
 /// Prints the report. Reaching the quota is a result, not an error.
 pub fn run(options: &Options) -> Result<(), String> {
-    let mut run = sizing::Run::start(options.plan()?)?;
+    let mut run = sizing::SizingRun::start(options.plan()?)?;
     let (report, csv) = loop {
         match run.advance(SLICE) {
             Update::Running(run) => progress::show(|| format!("Measuring: {} %", run.percent)),

@@ -19,7 +19,7 @@ const ERROR: u8 = 255;
 pub struct State {
     cluster: Option<RunningCluster>,
     snapshot: SnapshotSession,
-    sizing: Option<sizing::Run>,
+    sizing: Option<sizing::SizingRun>,
 }
 
 /// Handles one request in the format of [`protocol::host`]. [`Op::Boot`] creates the session in `state`.
@@ -72,7 +72,7 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
         (Op::SnapshotData, _) => snapshot.supply(body.to_vec().into())?.encode(),
         (Op::SnapshotRequest, _) => snapshot.request(protocol::decode(body)?)?.encode(),
         (Op::SizingStart, _) => {
-            *sizing = Some(sizing::Run::start(protocol::decode(body)?)?);
+            *sizing = Some(sizing::SizingRun::start(protocol::decode(body)?)?);
             Vec::new()
         }
         (Op::SizingAdvance, _) => {

@@ -107,6 +107,6 @@ pub fn rollout(w: &World, replicas: u32) {
 /// Runs a tier of the sizing lab: the load, then ten virtual minutes.
 pub fn size(tier: Tier) {
     let plan = Plan { parameters: tier.parameters(), divisor: 1 };
-    let report = sizing::Run::start(plan).expect("valid parameters").finish();
+    let report = sizing::SizingRun::start(plan).expect("valid parameters").finish();
     assert_eq!(report.measured.first_error, None);
 }

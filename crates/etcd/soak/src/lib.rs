@@ -42,6 +42,6 @@ pub use live::{LiveError, LiveReport, LiveRun};
 pub use monitor::Monitor;
 pub use plan::{Fault, FaultKind, Plan, PlanError, Target, Workload, in_range};
 pub use reduce::reduce;
-pub use report::{Guarantee, InjectedFault, Operation, Outcome, Report, Request, Verdict, Violation};
+pub use report::{Guarantee, InjectedFault, KvRequest, Operation, Outcome, Report, Verdict, Violation};
 pub use run::{Run, run};
 pub use verify::current_keys;

@@ -155,7 +155,7 @@ pub struct Operation {
     /// The key.
     pub key: String,
     /// What the client requested.
-    pub request: Request,
+    pub request: KvRequest,
     /// What the client received.
     pub outcome: Outcome,
     /// The revision in the response header, or 0 without a response.
@@ -171,7 +171,7 @@ pub struct Operation {
 /// The request of an [`Operation`]. Every value is written only once in a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub enum Request {
+pub enum KvRequest {
     Get,
     Put(String),
     Delete,
@@ -202,11 +202,11 @@ impl From<&RecordedOp> for Operation {
             client: recorded.op.client,
             key: text(&recorded.key),
             request: match &recorded.op.input {
-                RegisterInput::Read => Request::Get,
-                RegisterInput::Write(value) => Request::Put(text(value)),
-                RegisterInput::Delete => Request::Delete,
+                RegisterInput::Read => KvRequest::Get,
+                RegisterInput::Write(value) => KvRequest::Put(text(value)),
+                RegisterInput::Delete => KvRequest::Delete,
                 RegisterInput::Cas { expected, new } => {
-                    Request::CompareAndSwap { expected: expected.as_ref().map(text), new: text(new) }
+                    KvRequest::CompareAndSwap { expected: expected.as_ref().map(text), new: text(new) }
                 }
             },
             outcome: match &recorded.op.output {

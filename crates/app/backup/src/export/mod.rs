@@ -21,7 +21,7 @@ use apimachinery::types::corev1::Service;
 use explain::compare::Decrypt;
 use futures::FutureExt;
 use indexmap::{IndexMap, IndexSet};
-use inspect::database::{History, Row};
+use inspect::database::{History, IndexedRow};
 use mvcc::Store;
 use protocol::backup::{ExportReport, Failure, Identity, Note, OldObject, Omission, ValueError};
 use std::collections::BTreeMap;
@@ -147,7 +147,7 @@ pub async fn export<'a>(
     write: &mut dyn FnMut(Manifest) -> Result<(), String>,
 ) -> Result<ExportReport, String> {
     let mut exporter = Exporter::new(state, form);
-    let (mut report, mut wanted) = (ExportReport::default(), Vec::<(&[u8], &Row)>::new());
+    let (mut report, mut wanted) = (ExportReport::default(), Vec::<(&[u8], &IndexedRow)>::new());
     for key in existing_again.iter().filter(|key| omit::by_key(&state.group(key)).is_none()) {
         exporter.left_out.entry(Omission::ExistsAgain).or_default().push(state.identity(key));
     }

@@ -14,7 +14,7 @@ const NO_KEY: u32 = u32::MAX;
 
 /// A row of the `key` bucket, without its key and value.
 #[derive(Clone, Copy, Debug)]
-pub struct Row {
+pub struct IndexedRow {
     /// The main revision.
     pub revision: i64,
     sub: i64,
@@ -39,7 +39,7 @@ enum RowKind {
     Tombstone,
 }
 
-impl Row {
+impl IndexedRow {
     /// Returns the row's key in the `key` bucket.
     pub fn bucket_key(&self) -> BucketKey {
         BucketKey { rev: Revision::new(self.revision, self.sub), tombstone: self.is_tombstone() }
@@ -59,7 +59,7 @@ impl Row {
 /// Collects rows in any order.
 #[derive(Default)]
 pub(super) struct IndexBuilder {
-    rows: Vec<Row>,
+    rows: Vec<IndexedRow>,
     keys: IndexSet<Box<[u8]>>,
     prefixes: IndexSet<String>,
 }
@@ -83,7 +83,7 @@ impl IndexBuilder {
             () if kv.value.starts_with(ENCRYPTED_PREFIX) => RowKind::Encrypted,
             () => RowKind::Plaintext,
         };
-        self.rows.push(Row {
+        self.rows.push(IndexedRow {
             revision: at.rev.main,
             sub: at.rev.sub,
             create_revision: kv.create_revision,
@@ -128,7 +128,7 @@ impl IndexBuilder {
 /// The rows of the `key` bucket.
 pub struct Index {
     /// In revision order.
-    rows: Vec<Row>,
+    rows: Vec<IndexedRow>,
     /// In key order.
     keys: Vec<Box<[u8]>>,
     /// The rows of key number `n` are at the positions `by_key[starts[n]..starts[n + 1]]`.
@@ -140,7 +140,7 @@ pub struct Index {
 
 impl Index {
     /// Returns all rows, in revision order.
-    pub fn rows(&self) -> &[Row] {
+    pub fn rows(&self) -> &[IndexedRow] {
         &self.rows
     }
 
@@ -151,8 +151,8 @@ impl Index {
     }
 
     /// Finds a row by its key in the `key` bucket.
-    pub fn row(&self, at: BucketKey) -> Option<&Row> {
-        Some(&self.rows[self.rows.binary_search_by_key(&at, Row::bucket_key).ok()?])
+    pub fn row(&self, at: BucketKey) -> Option<&IndexedRow> {
+        Some(&self.rows[self.rows.binary_search_by_key(&at, IndexedRow::bucket_key).ok()?])
     }
 
     /// Iterates in key order over the keys that start with `prefix`, including deleted ones.
@@ -168,7 +168,7 @@ impl Index {
     }
 
     /// Returns the rows of the key that `row` belongs to, if it has one.
-    pub fn history_of(&self, row: &Row) -> Option<History<'_>> {
+    pub fn history_of(&self, row: &IndexedRow) -> Option<History<'_>> {
         (row.key != NO_KEY).then(|| self.numbered(row.key as usize))
     }
 
@@ -189,32 +189,32 @@ pub struct History<'a> {
 
 impl<'a> History<'a> {
     /// Iterates over the rows, oldest first.
-    pub fn rows(self) -> impl DoubleEndedIterator<Item = &'a Row> + ExactSizeIterator {
+    pub fn rows(self) -> impl DoubleEndedIterator<Item = &'a IndexedRow> + ExactSizeIterator {
         self.positions.iter().map(move |position| &self.index.rows[*position as usize])
     }
 
-    fn count_while(self, holds: impl Fn(&Row) -> bool) -> usize {
+    fn count_while(self, holds: impl Fn(&IndexedRow) -> bool) -> usize {
         self.positions.partition_point(|position| holds(&self.index.rows[*position as usize]))
     }
 
-    fn nth(self, n: usize) -> Option<&'a Row> {
+    fn nth(self, n: usize) -> Option<&'a IndexedRow> {
         Some(&self.index.rows[*self.positions.get(n)? as usize])
     }
 
     /// Returns the put that is visible at a revision, by default the latest, unless the key did not exist then.
-    pub fn put_at(self, revision: Option<i64>) -> Option<&'a Row> {
+    pub fn put_at(self, revision: Option<i64>) -> Option<&'a IndexedRow> {
         let count = self.count_while(|row| revision.is_none_or(|at| row.revision <= at));
         self.nth(count.checked_sub(1)?).filter(|row| !row.is_tombstone())
     }
 
     /// Returns the put that `row` replaced, unless it created the key or that put has been compacted.
-    pub fn previous(self, row: &Row) -> Option<&'a Row> {
+    pub fn previous(self, row: &IndexedRow) -> Option<&'a IndexedRow> {
         let count = self.count_while(|other| other.bucket_key() < row.bucket_key());
         self.nth(count.checked_sub(1)?).filter(|row| !row.is_tombstone())
     }
 
     /// Returns whether `row` is still the value of the key.
-    pub fn state(self, row: &Row) -> RowState {
+    pub fn state(self, row: &IndexedRow) -> RowState {
         match self.nth(self.count_while(|other| other.bucket_key() <= row.bucket_key())) {
             _ if row.is_tombstone() => RowState::Tombstone,
             Some(next) => RowState::Superseded(next.revision),
@@ -222,7 +222,7 @@ impl<'a> History<'a> {
         }
     }
 
-    fn prefix(self, row: &Row) -> &'a str {
+    fn prefix(self, row: &IndexedRow) -> &'a str {
         self.index.prefixes.get(usize::from(row.prefix)).map_or("…", String::as_str)
     }
 
@@ -232,7 +232,7 @@ impl<'a> History<'a> {
     }
 
     /// Describes one of the rows for the Keys view.
-    pub fn describe(self, row: &Row) -> KeyRow {
+    pub fn describe(self, row: &IndexedRow) -> KeyRow {
         let prefix = self.prefix(row).to_owned();
         KeyRow {
             is_object: is_object_prefix(&prefix),

@@ -15,7 +15,7 @@ mod resource;
 mod usage;
 
 pub(crate) use contents::ContentsBuilder;
-pub use index::{History, Index, Row};
+pub use index::{History, Index, IndexedRow};
 pub use resource::{Classifier, Group};
 
 use bolt::{Location, Value};
@@ -119,7 +119,7 @@ impl<V: Value> Model<V> {
     /// Compacts a copy of the tree to the current revision. A tombstone at that revision is kept for watchers.
     fn compacted(&self) -> bolt::Database<V> {
         let revision = self.revision();
-        let is_kept = |row: &Row| row.current || row.is_tombstone() && row.revision == revision;
+        let is_kept = |row: &IndexedRow| row.current || row.is_tombstone() && row.revision == revision;
         backend::compacted(
             &self.tree,
             |at, _| !self.index().row(at).is_some_and(is_kept),
@@ -164,7 +164,7 @@ impl<V: Value> Model<V> {
         })
     }
 
-    pub(crate) fn locate(&self, row: &Row) -> Option<Location> {
+    pub(crate) fn locate(&self, row: &IndexedRow) -> Option<Location> {
         self.tree.locate(KEY_BUCKET, &row.bucket_key().to_bytes())
     }
 }

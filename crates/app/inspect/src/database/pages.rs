@@ -1,13 +1,13 @@
 //! Classifies and describes the pages of a database.
 
 use super::KEY_BUCKET;
-use super::index::{Index, Row};
+use super::index::{Index, IndexedRow};
 use bolt::format::{META_PAGES, META_SIZE, PAGE_HEADER};
 use bolt::{Content, Database, Element, Extent, Value};
 use mvcc::BucketKey;
 use protocol::query::storage::{self, MAX_CELLS, Page, PageMap, PageUse, RowState};
 
-fn row_of<'a, V>(index: &'a Index, element: &Element<V>) -> Option<&'a Row> {
+fn row_of<'a, V>(index: &'a Index, element: &Element<V>) -> Option<&'a IndexedRow> {
     index.row(BucketKey::from_bytes(element.key)?)
 }
 

@@ -1,13 +1,13 @@
 //! Sums the space that rows take, by key, resource and namespace.
 
-use super::index::{History, Index, Row};
+use super::index::{History, Index, IndexedRow};
 use super::resource::Classifier;
 use protocol::query::storage::{Database, Examples, MAX_LISTED, Usage};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 /// Sums rows of one key, oldest first. The result has no name.
-fn sum<'a>(rows: impl Iterator<Item = &'a Row>) -> Usage {
+fn sum<'a>(rows: impl Iterator<Item = &'a IndexedRow>) -> Usage {
     let mut usage = Usage::default();
     for row in rows {
         usage.rows += 1;

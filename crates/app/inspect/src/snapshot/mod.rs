@@ -11,7 +11,7 @@ pub use bolt::read::{HEAD_SIZE, has_meta_page};
 pub use export::Decrypter;
 pub use scan::{OpenError, Scan};
 
-use crate::database::{History, Model, Row};
+use crate::database::{History, IndexedRow, Model};
 use bytes::Bytes;
 use protocol::backup::ValueError;
 use protocol::query::storage::Database;
@@ -53,7 +53,7 @@ pub enum LookupError {
 impl Snapshot {
     /// Finds the put that is visible at a revision, by default the latest. Unlike etcd, this also finds a put from
     /// before the last compaction if its row remains.
-    pub fn find(&self, key: &[u8], revision: Option<i64>) -> Result<(History<'_>, &Row), LookupError> {
+    pub fn find(&self, key: &[u8], revision: Option<i64>) -> Result<(History<'_>, &IndexedRow), LookupError> {
         let at = revision.unwrap_or(self.summary.revision);
         if at > self.summary.revision {
             return Err(LookupError::Future);
@@ -69,7 +69,7 @@ impl Snapshot {
     }
 
     /// Returns where the encoded `KeyValue` of one of this file's rows is, for [`decode_row`].
-    pub fn range_of(&self, row: &Row) -> Range<u64> {
+    pub fn range_of(&self, row: &IndexedRow) -> Range<u64> {
         let at = self.model.locate(row).expect("the index and the tree have the same rows");
         let page = at.page * u64::from(self.summary.page_size);
         page + at.value.start as u64..page + at.value.end as u64
@@ -80,7 +80,7 @@ impl Snapshot {
 ///
 /// # Errors
 /// If the file has changed since it was scanned.
-pub fn decode_row(row: &Row, data: Bytes) -> Result<KeyValue, ValueError> {
+pub fn decode_row(row: &IndexedRow, data: Bytes) -> Result<KeyValue, ValueError> {
     let complete = data.len() == row.size as usize;
     let kv = KeyValue::decode(data).ok().filter(|_| complete);
     kv.ok_or_else(|| ValueError::Invalid("the file has changed since it was opened".to_owned()))

@@ -2,7 +2,7 @@
 
 mod strict;
 
-use crate::action::{Action, Kind};
+use crate::action::{ActionSpec, Kind};
 use crate::advice::Advice;
 use crate::evidence::Evidence;
 use crate::keep::Keep;
@@ -60,7 +60,7 @@ pub struct Lesson {
     /// The moves that prepare the cluster, before the first step.
     pub setup: Vec<Move>,
     /// The steps, in order; at least one.
-    pub steps: Vec<Step>,
+    pub steps: Vec<StepSpec>,
     /// Whether the learner cannot reveal any solution, not even a value or a selection that the cluster determines.
     pub hides_solutions: bool,
     /// Alternative solutions that the goals must accept.
@@ -90,7 +90,7 @@ pub struct Recap {
 
 /// One step of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Step {
+pub struct StepSpec {
     /// The heading.
     pub title: Option<Text>,
     /// The instructions.
@@ -104,7 +104,7 @@ pub struct Step {
     /// Named expressions evaluated when the step starts. They cannot refer to each other.
     pub remember: Vec<(String, Program)>,
     /// The `actions`, followed by the `goals`. Without any, the learner presses Continue.
-    pub actions: Vec<Action>,
+    pub actions: Vec<ActionSpec>,
     /// The number of `actions`, which are met in order. The `goals` are met after them, in any order.
     pub ordered: usize,
     /// Whether its `goals` must all be true at once. In a challenge, every step is one.
@@ -163,9 +163,9 @@ pub struct Branch {
 /// What keeps a step from ending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Obstacle {
-    /// The index in [`Step::actions`] of the first that is not met.
+    /// The index in [`StepSpec::actions`] of the first that is not met.
     Goal(usize),
-    /// The index in [`Step::keep`] of a condition that is broken.
+    /// The index in [`StepSpec::keep`] of a condition that is broken.
     Keep(usize),
 }
 
@@ -231,11 +231,11 @@ impl Lesson {
 
     /// Returns the variables and functions that the lesson's expressions use.
     pub fn names(&self) -> BTreeSet<String> {
-        self.steps.iter().flat_map(Step::programs).flat_map(Program::names).collect_tree()
+        self.steps.iter().flat_map(StepSpec::programs).flat_map(Program::names).collect_tree()
     }
 }
 
-impl Step {
+impl StepSpec {
     /// Returns the expressions that are evaluated once, when the step starts.
     pub(crate) fn early_programs(&self) -> impl Iterator<Item = &Program> {
         let prediction = self.predict.iter().flat_map(|p| p.options.iter().chain([&p.question]));
@@ -254,7 +254,7 @@ impl Step {
         (self.early_programs().chain(self.late_programs()))
             .chain(self.hints.iter().flat_map(Text::placeholders))
             .chain(self.remember.iter().map(|(_, program)| program))
-            .chain(self.actions.iter().flat_map(Action::programs))
+            .chain(self.actions.iter().flat_map(ActionSpec::programs))
             .chain(self.evidence.iter().flat_map(Evidence::programs))
             .chain(self.keep.iter().flat_map(Keep::programs))
             .chain(self.advice.iter().flat_map(Advice::programs))
@@ -265,7 +265,7 @@ impl Step {
     pub(crate) fn texts(&self) -> impl Iterator<Item = &Text> {
         (self.title.iter().chain([&self.text]).chain(&self.after).chain(&self.hints))
             .chain(self.predict.iter().flat_map(Predict::texts))
-            .chain(self.actions.iter().flat_map(Action::texts))
+            .chain(self.actions.iter().flat_map(ActionSpec::texts))
             .chain(self.keep.iter().flat_map(|keep| keep.lost.iter().chain([&keep.text])))
             .chain(self.advice.iter().map(|advice| &advice.text))
     }
@@ -275,12 +275,12 @@ impl Step {
     pub(crate) fn is_lookup(&self, index: usize) -> bool {
         matches!(
             self.actions[..self.ordered].get(index..index + 2),
-            Some([Action { kind: Kind::Run(_), cel: None, .. }, Action { kind: Kind::Enter, .. }])
+            Some([ActionSpec { kind: Kind::Run(_), cel: None, .. }, ActionSpec { kind: Kind::Enter, .. }])
         )
     }
 
     /// Reports whether the clock stays stopped at this action until the learner presses Play.
-    pub(crate) fn needs_play(&self, action: &Action) -> bool {
+    pub(crate) fn needs_play(&self, action: &ActionSpec) -> bool {
         self.freeze && self.sequence && action.kind == Kind::Wait
     }
 }
@@ -347,7 +347,7 @@ fn lesson(node: &Node) -> Lesson {
     if !id.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-') {
         node.get("id").report("must be kebab-case");
     }
-    let mut steps: Vec<Step> = node.get("steps").items().iter().map(step).collect();
+    let mut steps: Vec<StepSpec> = node.get("steps").items().iter().map(step).collect();
     if steps.is_empty() {
         node.get("steps").report("is missing");
     }
@@ -513,10 +513,10 @@ pub(crate) fn config(node: &Node) -> Config {
     config
 }
 
-fn step(node: &Node) -> Step {
+fn step(node: &Node) -> StepSpec {
     if !node.get("type").is_missing() {
         node.get("type").report("has been replaced; write `actions: [{run: COMMAND}]`");
-        return Step::default();
+        return StepSpec::default();
     }
     node.allow_fields(&[
         "title",
@@ -538,13 +538,14 @@ fn step(node: &Node) -> Step {
         "challenge",
         "solution",
     ]);
-    let mut actions: Vec<Action> = node.get("actions").items().iter().filter_map(Action::parse).collect();
+    let mut actions: Vec<ActionSpec> =
+        node.get("actions").items().iter().filter_map(ActionSpec::parse).collect();
     let ordered = actions.len();
-    actions.extend(node.get("goals").items().iter().filter_map(Action::parse_goal));
+    actions.extend(node.get("goals").items().iter().filter_map(ActionSpec::parse_goal));
     let solution: Vec<Move> = node.get("solution").items().iter().filter_map(Move::parse).collect();
     // A recorded command says enough by itself.
     let needs_text = ordered == 0 || node.is_strict() || !node.get("text").is_missing();
-    Step {
+    StepSpec {
         title: node.get("title").required_if_strict().text(),
         text: if needs_text { node.get("text").required_text() } else { Text::default() },
         is_challenge: node.get("challenge").boolean(false),

@@ -1,7 +1,7 @@
 //! The rules for the structure of a built-in lesson or challenge. Those for single fields are where they are read.
 
-use super::{Lesson, Step};
-use crate::action::{Action, Kind};
+use super::{Lesson, StepSpec};
+use crate::action::{ActionSpec, Kind};
 use crate::moves::Move;
 use crate::reader::Node;
 use protocol::lesson::Track;
@@ -101,11 +101,11 @@ fn check_essential(lesson: &Lesson, root: &Node) {
     }
 }
 
-fn check_step(step: &Step, node: &Node) {
+fn check_step(step: &StepSpec, node: &Node) {
     if step.actions.len() > step.ordered {
         node.get("goals").report("a built-in lesson has `actions` instead");
     }
-    if step.evidence.is_none() && !step.actions.iter().any(Action::selects) {
+    if step.evidence.is_none() && !step.actions.iter().any(ActionSpec::selects) {
         node.get("evidence").report("is missing, and the step has no find action");
     }
     if step.freeze && !step.sequence && step.actions.first().is_some_and(|first| first.kind == Kind::Wait) {

@@ -5,7 +5,7 @@ use super::writer::{Writer, presses};
 use crate::action::Kind;
 use crate::attempt::Attempt;
 use crate::evidence::view_of;
-use crate::format::Step;
+use crate::format::StepSpec;
 use crate::lesson_session::LessonSession;
 use crate::moves::Move;
 use crate::player::{Player, position};
@@ -23,7 +23,7 @@ pub fn deck(text: &str, lang: Lang) -> Result<Deck, Refusal> {
     let writer = Writer::new(Player::new(text).map_err(Refusal::Invalid)?);
     let mut teacher = Teacher { writer, lang, index: 0 };
     let lesson = teacher.attempt().lesson.clone();
-    let is_secret = |step: &Step| {
+    let is_secret = |step: &StepSpec| {
         step.predict.is_some()
             || step.actions.iter().any(|a| matches!(a.kind, Kind::Find(_) | Kind::Enter | Kind::Goal(_)))
     };
@@ -116,7 +116,7 @@ impl Teacher {
     }
 
     /// Plays the actions, the solution and the values to enter, until the step has ended.
-    fn solve(&mut self, step: &Step) {
+    fn solve(&mut self, step: &StepSpec) {
         let (index, mut moves) = (self.index, presses(&step.solution).into_iter());
         let is_in_solution = |n: usize| {
             step.solution_is_whole
@@ -139,7 +139,7 @@ impl Teacher {
     }
 
     /// Returns the goals that the step's solution is for. If those are only values, each is asked for by itself.
-    fn checklist(&self, step: &Step) -> Caption {
+    fn checklist(&self, step: &StepSpec) -> Caption {
         let is_listed = |n: &usize| *n >= step.ordered || step.actions[*n].kind == Kind::Goal(Vec::new());
         let is_needed = step.actions.iter().any(|action| action.kind == Kind::Goal(Vec::new()));
         let listed = self.shown().actions.into_iter().enumerate().filter(|(n, _)| is_needed && is_listed(n));
@@ -150,7 +150,7 @@ impl Teacher {
     }
 
     /// Plays a press of the step's solution. After the last, the goals get time to be met.
-    fn do_moves(&mut self, step: &Step, press: &[Move], is_last: bool) {
+    fn do_moves(&mut self, step: &StepSpec, press: &[Move], is_last: bool) {
         if let [Move::Enter { goal, .. }, waits @ ..] = press {
             self.enter_value(step, *goal);
             return waits.iter().for_each(|wait| _ = self.writer.player.play(wait));
@@ -174,7 +174,7 @@ impl Teacher {
     }
 
     /// Presents the one of the step's `actions` with this index. If it does not work, it is skipped.
-    fn do_action(&mut self, step: &Step, n: usize) {
+    fn do_action(&mut self, step: &StepSpec, n: usize) {
         let (action, before) = (&step.actions[n], position(self.engine()));
         self.writer.player.await_solution();
         if position(self.engine()) != before {
@@ -240,7 +240,7 @@ impl Teacher {
     }
 
     /// Makes the selection of the action with this index, and reveals it in the next slide.
-    fn select(&mut self, step: &Step, n: usize) {
+    fn select(&mut self, step: &StepSpec, n: usize) {
         let session = self.engine().session();
         let Ok(selection) = progress::solution(&step.actions[n], &self.attempt().scope(session)) else {
             return;
@@ -257,7 +257,7 @@ impl Teacher {
 
     /// Asks for the value of the action or goal with this number, by default the first that is open, and reveals it.
     /// Returns whether that has met it.
-    fn enter_value(&mut self, step: &Step, number: Option<u16>) -> bool {
+    fn enter_value(&mut self, step: &StepSpec, number: Option<u16>) -> bool {
         let open = self.writer.player.open_values();
         let Some(number) = open.into_iter().find(|open| number.is_none_or(|number| number == *open)) else {
             return false;
@@ -291,7 +291,7 @@ impl Teacher {
     }
 
     /// Gives a step that has nothing left to do time to end. If it does not, says so, and gives it up.
-    fn end(&mut self, step: &Step) {
+    fn end(&mut self, step: &StepSpec) {
         let before = position(self.engine());
         let player = &mut self.writer.player;
         if step.actions.is_empty() {
@@ -307,7 +307,7 @@ impl Teacher {
     }
 
     /// Reveals the prediction, and adds the takeaway. Both point at the evidence.
-    fn conclude(&mut self, step: &Step) {
+    fn conclude(&mut self, step: &StepSpec) {
         let (shown, writer) = (self.shown(), &mut self.writer);
         let why = shown.predict.as_ref().map(|predict| predict.why.clone()).unwrap_or_default();
         let mut captions: Vec<Caption> =

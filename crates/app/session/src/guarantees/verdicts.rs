@@ -87,7 +87,7 @@ fn timeline(world: &World, report: &Report, marked: usize) -> Vec<Operation> {
     let is_neighbour = |i: &usize| {
         let operation = &history[*i];
         let is_failed_read =
-            operation.request == etcd_soak::Request::Get && matches!(operation.outcome, Outcome::Failed(_));
+            operation.request == etcd_soak::KvRequest::Get && matches!(operation.outcome, Outcome::Failed(_));
         operation.key == history[marked].key && !is_failed_read
     };
     let mut shown: Vec<usize> = (0..marked).rev().filter(is_neighbour).take(NEIGHBOURS.0).collect();
@@ -101,10 +101,10 @@ fn timeline(world: &World, report: &Report, marked: usize) -> Vec<Operation> {
             client: recorded.client,
             key: recorded.key,
             request: match recorded.request {
-                etcd_soak::Request::Get => Request::Get,
-                etcd_soak::Request::Put(value) => Request::Put(value),
-                etcd_soak::Request::Delete => Request::Delete,
-                etcd_soak::Request::CompareAndSwap { expected, new } => {
+                etcd_soak::KvRequest::Get => Request::Get,
+                etcd_soak::KvRequest::Put(value) => Request::Put(value),
+                etcd_soak::KvRequest::Delete => Request::Delete,
+                etcd_soak::KvRequest::CompareAndSwap { expected, new } => {
                     Request::CompareAndSwap { expected, new }
                 }
             },

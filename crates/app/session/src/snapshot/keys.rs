@@ -3,7 +3,7 @@
 use super::OpenFile;
 use explain::compare::Values;
 use explain::views::keys::{self, versions};
-use inspect::database::Row;
+use inspect::database::IndexedRow;
 use inspect::decode::{self, add_layers};
 use inspect::layers::ValueBytes;
 use inspect::snapshot::{LookupError, Snapshot};
@@ -88,7 +88,7 @@ impl OpenFile {
         };
         let Some(history) = self.backup.snapshot.model.index().history(key) else { return result };
         let (revisions, max_size) = keys::DIFF_LIMITS;
-        let is_compared = |row: &Row| *with_fields && !row.is_tombstone() && row.size <= max_size;
+        let is_compared = |row: &IndexedRow| *with_fields && !row.is_tombstone() && row.size <= max_size;
         let [older, newer] = keys::omitted(history.rows().map(|row| row.revision), *around);
         let listed = || history.rows().take(history.rows().len() - newer).skip(older);
         for row in listed().rev().take(revisions) {
@@ -104,9 +104,10 @@ impl OpenFile {
     }
 
     /// Decrypts the values of two rows. A tombstone has none.
-    async fn values(&self, rows: [Option<&Row>; 2]) -> Result<Values, Comparison> {
-        let read =
-            async |row: Option<&Row>| Some(self.backup.read(row.filter(|row| !row.is_tombstone())?).await);
+    async fn values(&self, rows: [Option<&IndexedRow>; 2]) -> Result<Values, Comparison> {
+        let read = async |row: Option<&IndexedRow>| {
+            Some(self.backup.read(row.filter(|row| !row.is_tombstone())?).await)
+        };
         let rows = [read(rows[0]).await, read(rows[1]).await];
         let stored = rows.each_ref().map(|kv| Some(kv.as_ref()?.as_ref().ok()?.value.clone()));
         let [before, after] = rows.map(|kv| {
@@ -120,14 +121,15 @@ impl OpenFile {
         let history = self.backup.snapshot.model.index().history(key);
         let at = |revision| history?.rows().rev().find(|row| row.revision <= revision);
         let (before, after) = (at(from.unwrap_or(to - 1)), at(to));
-        let is_creation = |row: &Row| history.is_some_and(|history| history.describe(row).version == 1);
+        let is_creation =
+            |row: &IndexedRow| history.is_some_and(|history| history.describe(row).version == 1);
         if before.is_none() && !after.is_some_and(is_creation) {
             return Comparison::Compacted(self.backup.snapshot.summary.compacted);
         }
         self.values([before, after]).await.map_or_else(|reason| reason, |values| values.comparison())
     }
 
-    async fn value(&self, row: &Row, query: &ValueQuery) -> QueryResult {
+    async fn value(&self, row: &IndexedRow, query: &ValueQuery) -> QueryResult {
         let kv = match self.backup.read(row).await {
             Ok(kv) => kv,
             Err(error) => return QueryResult::not_found(error),
@@ -158,7 +160,7 @@ impl OpenFile {
         })
     }
 
-    fn placement(&self, row: &Row, key: &[u8]) -> Option<Placement> {
+    fn placement(&self, row: &IndexedRow, key: &[u8]) -> Option<Placement> {
         let location =
             etcd_server::backend::locate(self.backup.snapshot.model.tree(), row.bucket_key(), key)?;
         Some(Placement { member: None, row: location, row_key: row.bucket_key().to_bytes().to_vec() })

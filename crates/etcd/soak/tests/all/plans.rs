@@ -21,7 +21,7 @@ fn a_stale_read_is_identified_and_has_a_trace() {
     let violations: Vec<_> = report.violations().collect();
     let [Violation::NotLinearizable { operation }] = violations[..] else { panic!("{violations:?}") };
     let (read, partition) = (&report.history[*operation], &report.faults[0]);
-    assert_eq!(read.request, Request::Get);
+    assert_eq!(read.request, KvRequest::Get);
     assert!((partition.start..partition.end).contains(&read.start) && read.trace.is_some());
 }
 
