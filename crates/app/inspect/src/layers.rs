@@ -103,7 +103,6 @@ impl Fields {
                 depth: s.depth,
                 leaf,
                 number: s.number,
-                wire: s.wire,
                 kind: s.label.to_owned(),
                 value,
                 origin: from.of(&s.path, s.label),

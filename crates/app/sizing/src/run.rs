@@ -125,7 +125,6 @@ impl SizingRun {
     fn report(&self, meter: &Meter) -> Report {
         let observed = self.generator.observed.borrow();
         Report {
-            plan: self.plan,
             measured: meter.measured(&self.world, self.workload, &observed),
             projected: projection::projected(&meter.costs(self.empty_bytes, &observed), self.plan.parameters),
             quoted: quoted::quoted(&self.plan.parameters),

@@ -16,8 +16,6 @@ pub struct Field {
     pub leaf: bool,
     /// Protobuf field number; 0 when it has no bytes of its own.
     pub number: u32,
-    /// Protobuf wire type: 0 varint, 1 eight bytes, 2 length and bytes, 5 four bytes.
-    pub wire: u8,
     /// `string`, `int32`, `Container`, …
     pub kind: String,
     /// A leaf's value, shortened to 200 characters.

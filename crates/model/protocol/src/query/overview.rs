@@ -8,21 +8,13 @@ use super::{Change, Encoding, Field, Layer, Origin};
 use crate::explanation::Explanation;
 use crate::{RunId, SpanId, TermId, TraceId};
 
-/// The previous, current and next stage of the followed request.
+/// The followed request and its current stage, and the latest commands.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Now {
     /// The followed request; `None` if there is none or it ended a while ago.
     pub trace: Option<TraceId>,
-    /// The stage passed before `now`.
-    pub last: Option<StageSpan>,
     /// The stage passed most recently.
     pub now: Option<StageSpan>,
-    /// The next stage, if it is predictable.
-    pub next: Option<Stage>,
-    /// The event index that stepping back returns to.
-    pub back: Option<u64>,
-    /// The response, once all stages have ended.
-    pub ended: Option<ResponseStatus>,
     /// The [selection](crate::explanation::command::CommandExplanation::selection) of `command`.
     pub typed: Option<TraceId>,
     /// The command that stands for the line that was entered last, once that has started one.
@@ -33,8 +25,6 @@ pub struct Now {
     pub written: Option<TraceId>,
     /// The request at which [`crate::Run::StepCommand`] last paused the cluster.
     pub stepped: Option<TraceId>,
-    /// The number of requests in flight.
-    pub open: u32,
     /// The active holds.
     pub holds: Vec<Held>,
 }
@@ -97,8 +87,6 @@ pub struct StageSpan {
     pub stage: Stage,
     /// The process that ran it, such as `kube-apiserver` or `m1`.
     pub process: String,
-    /// The index of the event in which the stage was passed, where stepping stops; 0 until then.
-    pub event: u64,
     /// The start time.
     pub start: u64,
     /// The end time; `None` while the span is open.
@@ -153,10 +141,6 @@ pub struct Request {
     pub target: String,
     /// The start time.
     pub start: u64,
-    /// The [`StageSpan::event`] of the first stage.
-    pub event: u64,
-    /// The display name of the newest open span; `None` once the request has ended.
-    pub open_span: Option<String>,
     /// Whether a hold blocks the request.
     pub held: bool,
     /// `None` until there is a response.

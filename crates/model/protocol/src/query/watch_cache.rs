@@ -194,8 +194,6 @@ pub struct CacheRow {
     /// As [`Cache::name`].
     pub name: String,
     pub objects: u32,
-    pub events: u32,
-    pub watchers: u32,
 }
 
 /// The type of a watch event.

@@ -9,7 +9,6 @@ pub const SAMPLE_SECONDS: u32 = 10;
 /// The result of a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Report {
-    pub plan: Plan,
     pub measured: Measured,
     pub projected: Projected,
     pub quoted: Quoted,

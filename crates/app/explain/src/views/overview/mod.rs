@@ -178,7 +178,6 @@ impl RequestQueries<'_> {
         let mut now = Now { holds: self.holds(), ..Now::default() };
         let mut written = None;
         self.world.sim().trace().for_each(|t| {
-            now.open += u32::from(t.is_open());
             let command = t.command.as_ref().filter(|_| t.modifies.is_write() && !t.spans.is_empty());
             written = written.max(command.map(|command| (command.id, t.id.0)));
         });
@@ -193,15 +192,8 @@ impl RequestQueries<'_> {
         now.stepped = self.stepped.map(|trace| trace.0);
         let Some(t) = self.still_followed() else { return now };
         let steps = steps::of(&t, self.world.sim().now());
-        let mut latest = steps.passed.iter().rev();
-        let (current, previous) = (latest.next(), latest.next());
-        let span = |step: &RequestStep| self.stage_span(&t, t.span(SpanId(step.span))?);
         now.trace = Some(t.id.0);
-        now.now = current.and_then(span);
-        now.last = previous.and_then(span);
-        now.back = previous.map(|step| step.event);
-        now.next = steps.next.map(|(stage, _)| stage);
-        now.ended = steps.finished.then(|| outcome(&t).unwrap_or_default());
+        now.now = steps.passed.last().and_then(|step| self.stage_span(&t, t.span(SpanId(step.span))?));
         now
     }
 
@@ -329,7 +321,6 @@ impl RequestQueries<'_> {
             span: span.id.0,
             stage,
             process: span.process.to_string(),
-            event: span.end_event,
             start: span.start.0,
             end: span.end.map(|end| end.0),
             passed: span.passed,
@@ -359,8 +350,6 @@ fn request_row(t: &TraceRecord, waiting: &[(TraceId, Stage)]) -> Request {
         verb: t.request.verb().to_owned(),
         target: full_target(t),
         start: t.start.0,
-        event: t.spans.first().map_or(0, |span| span.end_event),
-        open_span: t.spans.iter().rfind(|span| span.end.is_none()).map(|span| span.name.to_owned()),
         held: waiting.iter().any(|(id, _)| *id == t.id),
         outcome: outcome(t),
         write: t.modifies.is_write(),

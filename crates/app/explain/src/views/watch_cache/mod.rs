@@ -17,12 +17,7 @@ const MAX_OBJECTS: usize = 60;
 const MAX_DIFFERENCES: usize = 3;
 
 fn row(c: &CacheView) -> CacheRow {
-    CacheRow {
-        name: qualified(&c.group, &c.resource),
-        objects: c.objects as u32,
-        events: c.count as u32,
-        watchers: c.watchers.len() as u32,
-    }
+    CacheRow { name: qualified(&c.group, &c.resource), objects: c.objects as u32 }
 }
 
 fn change(kind: EventType) -> Change {
