@@ -5,8 +5,8 @@ use protocol::query::{ApiServer, ProcessState, Request};
 use protocol::{Fault, ViewKind};
 use yew::prelude::*;
 
-use crate::state::Ptr;
 use crate::state::page::ClusterIntent;
+use crate::state::ptr::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::ui::{Seg, Ui};

@@ -11,9 +11,9 @@ use yew::prelude::*;
 use crate::effects::suggestions;
 use crate::highlight::use_highlight;
 use crate::host::{self, Editor, Hooks};
-use crate::state::Ptr;
 use crate::state::highlight::{Highlight, HighlightAction};
 use crate::state::page::CommandIntent;
+use crate::state::ptr::Ptr;
 use crate::state::view::{Doc, DocumentAction, ViewAction};
 use crate::ui::Ui;
 

@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::origin::origin_key;
 use crate::highlight::use_highlight;
-use crate::state::Ptr;
 use crate::state::components::field_footer::{neighbour, range};
 use crate::state::highlight::{HighlightAction, related};
+use crate::state::ptr::Ptr;
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]

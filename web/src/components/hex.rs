@@ -6,10 +6,10 @@ use yew::prelude::*;
 use super::cells::{Cells, byte_under_pointer, letters, styled_bytes};
 use super::scroll_to_field::use_scroll_to_field;
 use crate::highlight::use_highlight;
-use crate::state::Ptr;
 use crate::state::components::cells::{field_at, first_byte};
 use crate::state::components::hex::shift;
 use crate::state::highlight::HighlightAction;
+use crate::state::ptr::Ptr;
 use crate::ui::Ui;
 
 /// Returns the row height in px. Rows of eight bytes are used on touch screens, so they are taller.

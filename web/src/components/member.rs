@@ -7,9 +7,9 @@ use protocol::query::{Cluster, Member};
 use yew::prelude::*;
 
 use super::popover::use_floating_menu;
-use crate::state::Ptr;
 use crate::state::components::member::{MemberLook, MemberState};
 use crate::state::page::ClusterIntent;
+use crate::state::ptr::Ptr;
 use crate::state::views::raft::consequences;
 use crate::state::views::raft::faults::Action;
 use crate::ui::{Icon, Ui, icon};

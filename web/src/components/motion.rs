@@ -6,8 +6,8 @@
 use gloo::events::{EventListener, EventListenerOptions};
 use yew::prelude::*;
 
-use crate::state::Ptr;
 use crate::state::components::motion::{Point, point_on};
+use crate::state::ptr::Ptr;
 
 /// The duration of a movement, and the limit for a sequence, in ms.
 const HOP_MS: usize = 300;

@@ -9,9 +9,9 @@ use yew::prelude::*;
 use super::hex::LayerRef;
 use super::scroll_to_field::use_scroll_to_field;
 use crate::highlight::use_highlight;
-use crate::state::Ptr;
 use crate::state::components::text::{LINES, Piece, lines, shown};
 use crate::state::highlight::{Highlight, HighlightAction, related};
+use crate::state::ptr::Ptr;
 use crate::ui::Ui;
 
 /// The number of lines in the first render, and the delay in ms before the rest.

@@ -6,9 +6,9 @@ use i18n::msg;
 use yew::{Callback, DragEvent};
 
 use crate::host::files;
-use crate::state::Ptr;
 use crate::state::components::files::upload::{Target, Upload};
 use crate::state::page::FileIntent;
+use crate::state::ptr::Ptr;
 use crate::ui::Ui;
 
 fn receiver(ui: &Ui, target: &Target) -> impl FnOnce(Upload) + use<> {

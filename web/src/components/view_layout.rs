@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 use super::popover::{MenuHandle, use_menu};
 use super::size::{Size, use_size};
-use crate::state::Ptr;
 use crate::state::page::ClusterIntent;
+use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::parts::Tool;
 use crate::state::views::raft::faults::restart_members;

@@ -6,7 +6,7 @@ use protocol::{Command, Query, QueryResult, SubscriptionId};
 use yew::prelude::*;
 
 use super::{snapshot, worker};
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 pub use crate::state::query::*;
 
 thread_local! {

@@ -5,8 +5,8 @@ use serde::Deserialize;
 use serde_bytes::ByteBuf;
 use wasm_bindgen::prelude::*;
 
-use crate::state::Ptr;
 use crate::state::components::files::upload::{Upload, UploadError};
+use crate::state::ptr::Ptr;
 use crate::state::teach::results::Batch;
 
 /// An [`Upload`] as `files.ts` declares it.

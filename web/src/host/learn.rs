@@ -5,8 +5,8 @@ use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-use crate::state::Ptr;
 use crate::state::learn::catalog::{Catalog, Hit};
+use crate::state::ptr::Ptr;
 
 #[wasm_bindgen]
 extern "C" {

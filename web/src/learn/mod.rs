@@ -17,11 +17,11 @@ use crate::components::search_field::search_field;
 use crate::components::upload;
 use crate::dom;
 use crate::host::learn::use_catalog;
-use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::Course;
 use crate::state::learn::LearnPage;
 use crate::state::learn::catalog::{Catalog, Lesson};
+use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 

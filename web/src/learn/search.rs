@@ -6,9 +6,9 @@ use yew::prelude::*;
 use crate::components::learn_link;
 use crate::dom;
 use crate::host::learn::use_search;
-use crate::state::Ptr;
 use crate::state::learn::catalog::{Catalog, Hit, HitKind};
 use crate::state::learn::{Launch, LearnPage};
+use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 

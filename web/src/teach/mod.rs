@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 use self::results::ClassResults;
 use self::scripts::Scripts;
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::session::Session;
 use crate::state::teach::TeachTab;
 use crate::state::teach::results::Results;

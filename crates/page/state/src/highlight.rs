@@ -6,7 +6,8 @@ use std::rc::Rc;
 use protocol::lesson::Selection;
 use protocol::query::Value;
 
-use crate::{Ptr, inspected};
+use crate::inspected;
+use crate::ptr::Ptr;
 
 /// Returns the offsets at which a path's parts end: `spec.containers[0].image` has four. Quoted keys in brackets are
 /// one part.

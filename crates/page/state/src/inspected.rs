@@ -5,10 +5,10 @@ use protocol::lesson::OverviewTab;
 use protocol::query::{Field, Source, Value};
 use protocol::{TraceId, ViewKind};
 
-use crate::Ptr;
 use crate::components::api_server;
 use crate::following::command::Followed;
 use crate::highlight::related;
+use crate::ptr::Ptr;
 use crate::query::QueryState;
 use crate::session::Session;
 use crate::view::{Subject, View};

@@ -12,7 +12,7 @@ use protocol::query::{
 use protocol::{SpanId, TraceId};
 
 pub use self::registry::{ObserverId, Origin, Outgoing, QueryContext, Registry};
-use crate::Ptr;
+use crate::ptr::Ptr;
 use crate::views::keys::KeySelection;
 use crate::views::metrics::MetricsSelection;
 use crate::views::storage::{StorageSelection, ZOOMED_PAGES};

@@ -18,9 +18,9 @@ use protocol::view::Focus;
 use protocol::worker::{Cause, ClusterKind, Message, NoticeKind, Ownership, Saving, Start, UserAction};
 use protocol::{Command, Diagnostic, Event, Input, Mode, RunId, RunProgress, TermId, TraceId};
 
-use crate::Ptr;
 use crate::components::lesson::course::{Course, CourseAction};
 use crate::components::notice::{Notices, Topic};
+use crate::ptr::Ptr;
 use crate::session::terminals::{EditRequest, Terminals};
 pub use crate::share::Share;
 use crate::teach::Teach;

@@ -56,8 +56,8 @@ pub fn position(focus: Focus) -> Position {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Ptr;
     use crate::fixtures::{GET, path};
+    use crate::ptr::Ptr;
     use crate::stepper::StepperAction;
 
     #[test]

@@ -9,7 +9,6 @@ use protocol::lesson::{self, BytesTab, SelectionKind, ViewSelection};
 use protocol::scenario::{ScenarioId, State};
 use protocol::view::Breakpoint;
 
-use crate::Ptr;
 use crate::components::documents::Documents;
 pub use crate::components::documents::{Doc, DocumentAction};
 use crate::components::files::rules::abbreviate;
@@ -19,6 +18,7 @@ use crate::components::snapshot::{Snapshot, SnapshotAction};
 pub use crate::frame::Panel;
 use crate::frame::{Frame, FrameAction, Tab};
 use crate::learn::{Launch, LearnPage};
+use crate::ptr::Ptr;
 use crate::scenario::{Moment, Playing, ScenarioAction};
 use crate::stepper::{Position, Stepper, StepperAction};
 use crate::teach::{Replaying, TeachTab};

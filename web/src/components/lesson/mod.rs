@@ -14,11 +14,11 @@ use protocol::lesson::{Lesson, Line, Predict, Step};
 use yew::prelude::*;
 
 use super::glossary::Glossary;
-use crate::state::Ptr;
 use crate::state::components::lesson::course::{Course, Next};
 use crate::state::components::lesson::step;
 use crate::state::learn::LearnPage;
 use crate::state::page::LessonIntent;
+use crate::state::ptr::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::store::Handle;

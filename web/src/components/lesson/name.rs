@@ -5,10 +5,10 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use crate::components::text_field::TextField;
-use crate::state::Ptr;
 use crate::state::components::lesson::assignment::Assignment;
 use crate::state::components::lesson::course::{Course, CourseAction};
 use crate::state::page::CourseIntent;
+use crate::state::ptr::Ptr;
 use crate::state::session::SessionAction;
 use crate::ui::{Ui, typed};
 

@@ -12,8 +12,8 @@ use crate::components::diff::DiffView;
 use crate::components::size::Size;
 use crate::components::view_layout::ViewLayout;
 use crate::effects::query::{QueryState, use_query};
-use crate::state::Ptr;
 use crate::state::components::snapshot::{Comparison, Snapshot, SnapshotAction};
+use crate::state::ptr::Ptr;
 use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::fields::Form;
-use crate::state::Ptr;
 use crate::state::page::EditorIntent;
+use crate::state::ptr::Ptr;
 use crate::state::teach::editor::{Editor, Recorder as State};
 use crate::state::teach::edits::{self, Part};
 use crate::ui::Ui;

@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::host::{self, Editor, Hooks};
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

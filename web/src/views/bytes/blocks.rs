@@ -10,9 +10,9 @@ use crate::components::cells::{Cells, StyledByte, byte_under_pointer, letters, s
 use crate::components::scroll_to_field::use_scroll_to_field;
 use crate::components::size::use_size;
 use crate::highlight::use_highlight;
-use crate::state::Ptr;
 use crate::state::components::cells::{Link, field_at, first_byte};
 use crate::state::highlight::HighlightAction;
+use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::bytes::layers::ciphertext_start;
 use crate::ui::Ui;

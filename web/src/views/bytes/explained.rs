@@ -13,8 +13,8 @@ use super::node_panel::segment_hex;
 use crate::components::size::use_size;
 use crate::dom;
 use crate::highlight::use_highlight;
-use crate::state::Ptr;
 use crate::state::highlight::{Highlight, HighlightAction};
+use crate::state::ptr::Ptr;
 use crate::state::views::bytes::rows::{self, Folding, Row, featured, node_at, node_of, subtree};
 use crate::ui::{Ui, hex_text};
 

@@ -6,7 +6,7 @@ use protocol::query::{Cluster, Process};
 use yew::prelude::*;
 
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::views::parts::Tool;
 use crate::state::views::raft::consequences::of_process;
 use crate::ui::{Icon, Ui, icon};

@@ -4,7 +4,7 @@ use i18n::msg;
 use protocol::explanation::changes::{Changes, Listed};
 use yew::prelude::*;
 
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 

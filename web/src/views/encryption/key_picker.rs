@@ -9,7 +9,7 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::components::text_field::TextField;
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::EncryptionAction;
 use crate::ui::{Icon, Ui, icon, typed};

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::key_picker::KeyPicker;
 use crate::components::size::Size;
 use crate::effects::query::{self, QueryState, use_query};
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::views::bytes::layers;
 use crate::state::views::encryption::excerpt::{Line, excerpt, prefix_len};
 use crate::state::views::encryption::{exposed_revision, remark};

@@ -12,7 +12,7 @@ use crate::components::diff::comparison;
 use crate::components::inspector::unknown_fields;
 use crate::components::size::use_size;
 use crate::effects::query::use_query;
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::view::KeysAction;
 use crate::state::views::keys::compares_ciphertext;
 use crate::state::views::keys::excerpt::decoded_text;

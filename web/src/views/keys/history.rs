@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use super::tree::ROW;
 use crate::evidence::Item;
-use crate::state::Ptr;
 use crate::state::page::SteppingIntent;
+use crate::state::ptr::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;

@@ -7,7 +7,7 @@ use i18n::{key_text, msg, num};
 use protocol::query::{KeyRow, Keys};
 use yew::prelude::*;
 
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::keys::list::KeyListAction;
 use crate::ui::Ui;

@@ -30,7 +30,7 @@ use self::token::TokenLayer;
 use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::components::view_layout::{MIN_DETAIL_HEIGHT, ViewLayout};
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::stepper::{Cursor, Position, Screen, Stepper, StepperAction};
 use crate::state::views::overview::diagram::Diagram;
 use crate::state::views::overview::reach::Reach;

@@ -8,7 +8,7 @@ use super::geometry::Layout;
 use super::stop::part_of;
 use crate::components::motion::travel;
 use crate::highlight::use_highlight;
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::views::overview::diagram::Diagram;
 use crate::state::views::overview::motion::Hop;
 use crate::state::views::overview::token::{Token, TokenKind, Tokens};

@@ -6,7 +6,7 @@ use protocol::query::raft::{HoldRule, Messages};
 use protocol::query::{Cluster, Link};
 use yew::prelude::*;
 
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::views::raft::consequences;
 use crate::ui::Ui;
 use i18n::{Msg, T, duration, msg, say, vars};

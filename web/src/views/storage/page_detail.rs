@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::listing::open_key;
 use super::select;
 use crate::effects::query::QueryState;
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::views::parts::Tool;
 use crate::state::views::storage::StorageAction;
 use crate::ui::Ui;

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::select;
 use crate::components::size::use_size;
 use crate::evidence::Item;
-use crate::state::Ptr;
+use crate::state::ptr::Ptr;
 use crate::state::views::storage::StorageAction;
 use crate::state::views::storage::page_map::{Grid, moved};
 use crate::state::views::storage::page_scale::{Extent, ScaledMap};

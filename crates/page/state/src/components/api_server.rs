@@ -77,7 +77,8 @@ pub fn correction(session: &Session, view: &View) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Ptr, fixtures};
+    use crate::fixtures;
+    use crate::ptr::Ptr;
     use protocol::query::{ApiServer, Process};
 
     #[test]

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::query::{Field, Layer, Origin, Role};
 
-use crate::Ptr;
+use crate::ptr::Ptr;
 
 /// Longer texts are truncated, with a note.
 pub const LINES: usize = 400;

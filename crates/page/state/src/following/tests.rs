@@ -5,8 +5,8 @@ use trace::Phase;
 
 use super::Decision::{Dismiss, Follow, Wait};
 use super::*;
-use crate::Ptr;
 use crate::fixtures::{GET, path};
+use crate::ptr::Ptr;
 use crate::scenario::ScenarioAction;
 use crate::stepper::StepperAction;
 use protocol::scenario::{self, Example, ScenarioId};

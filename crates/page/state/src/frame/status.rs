@@ -124,7 +124,7 @@ pub fn news(t: T, s: &Session) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Ptr;
+    use crate::ptr::Ptr;
     use protocol::RunProgress;
     use protocol::query::availability::Verdict;
     use protocol::query::{ApiServer, Process, StoreCopy};

@@ -4,8 +4,8 @@ use protocol::lesson::Lesson;
 use protocol::worker::ClusterKind;
 
 use super::layout::Mode;
-use crate::Ptr;
 use crate::components::lesson::step;
+use crate::ptr::Ptr;
 use crate::session::{Guidance, Session};
 use crate::teach::TeachTab;
 use crate::teach::slides::Show;

@@ -7,11 +7,11 @@ use protocol::worker::Request;
 use protocol::{Config, Fault, Input, Run, Tamper, ViewKind, WorkloadAction};
 
 use super::{Effect, FocusTarget, Link, Page};
-use crate::Ptr;
 use crate::components::notice::{Remedy, Topic};
 use crate::following::{self, ServerRequest};
 use crate::frame::place::Place;
 use crate::frame::{FrameAction, Tab};
+use crate::ptr::Ptr;
 use crate::scenario::ScenarioAction;
 use crate::session::{Guidance, SessionAction, Share};
 use crate::stepper::StepperAction;

@@ -10,10 +10,10 @@ use protocol::teach::{Job, JobResult};
 use protocol::worker::{ClusterKind, NoticeKind, Request};
 
 use super::{Before, Effect, FocusTarget, JobPurpose, Page, Reply};
-use crate::Ptr;
 use crate::components::lesson::assignment::built_in;
 use crate::components::lesson::course::split;
 use crate::components::notice::Topic;
+use crate::ptr::Ptr;
 use crate::session::Session;
 use crate::teach::editor::{Draft, Editor, Recorder, Sheet};
 use crate::teach::edits::Part;

@@ -11,11 +11,11 @@ use protocol::worker::{ClusterKind, Request};
 use protocol::{Command, Event, QueryResult, SubscriptionId, TermId, snapshot};
 
 use super::{LessonUse, Reply, TypedLine};
-use crate::Ptr;
 use crate::components::files::handler::Handler;
 use crate::components::files::upload::BrowserFile;
 use crate::components::lesson::assignment::{Assignment, AssignmentChange};
 use crate::learn::LinkedLesson;
+use crate::ptr::Ptr;
 use crate::query;
 use crate::teach::library::LibraryChange;
 use crate::teach::slides::Origin;

@@ -8,13 +8,13 @@ use protocol::teach::{Job, exercises};
 use protocol::worker::Request;
 
 use super::{Effect, JobPurpose, Page};
-use crate::Ptr;
 use crate::components::files::rules::{self, OpenError};
 use crate::components::files::upload::{Target, Upload, UploadError};
 use crate::components::files::{Download, FilesAction, Prompt, samples};
 use crate::components::lesson::course::documents;
 use crate::components::notice::Topic;
 use crate::components::snapshot::SnapshotAction;
+use crate::ptr::Ptr;
 use crate::query::QueryState;
 use crate::view::{DocumentAction, ViewAction};
 use crate::views::bytes::{BytesAction, DecoderAction};

@@ -14,12 +14,12 @@ use protocol::{Input, Run, ViewKind};
 
 use super::commands::Pace;
 use super::{Before, Page};
-use crate::Ptr;
 use crate::components::lesson::course::Next;
 use crate::components::lesson::step::{self, Offer, Replay};
 use crate::frame::teaching::Teaching;
 use crate::frame::{FrameAction, Tab};
 use crate::highlight::HighlightAction;
+use crate::ptr::Ptr;
 use crate::session::{Session, SessionAction};
 use crate::stepper::{Position, StepperAction};
 use crate::view::{KeysAction, View, ViewAction};

@@ -9,13 +9,13 @@ use super::{
     ClusterIntent, CommandIntent, CourseIntent, EditorIntent, FileIntent, JobPurpose, LessonIntent,
     LessonUse, Page, SlideIntent, SteppingIntent, TypedLine,
 };
-use crate::Ptr;
 use crate::components::files::FilesAction;
 use crate::components::lesson::course::CourseAction;
 use crate::components::snapshot::SnapshotAction;
 use crate::highlight::HighlightAction;
 use crate::learn::LinkedLesson;
 use crate::learn::catalog::Catalog;
+use crate::ptr::Ptr;
 use crate::session::SessionAction;
 use crate::stepper::StepperAction;
 use crate::teach::editor::Draft;

@@ -10,10 +10,11 @@ use protocol::{SubscriptionId, View as Command, ViewKind};
 
 use super::{Before, Effect, Page};
 use crate::following::command::Followed;
+use crate::inspected;
+use crate::ptr::Ptr;
 use crate::query::{COMMAND_ROWS, Origin};
 use crate::session::{Session, SessionAction};
 use crate::view::View;
-use crate::{Ptr, inspected};
 
 /// The number of messages in the sequence diagram.
 const MESSAGES: u16 = 30;

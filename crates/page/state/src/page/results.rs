@@ -7,8 +7,8 @@ use protocol::teach::{Job, JobResult, MarkingSchemes};
 use protocol::worker::Request;
 
 use super::{Before, Effect, JobPurpose, LessonUse, Page};
-use crate::Ptr;
 use crate::components::notice::Topic;
+use crate::ptr::Ptr;
 use crate::session::SessionAction;
 use crate::teach::library::LibraryChange;
 use crate::teach::results::Action;

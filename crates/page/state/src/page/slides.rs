@@ -9,11 +9,11 @@ use protocol::{Run, ViewKind};
 
 use super::lesson::Opening;
 use super::{Before, Effect, JobPurpose, LessonUse, Page};
-use crate::Ptr;
 use crate::components::lesson::step;
 use crate::components::notice::Topic;
 use crate::frame::FrameAction;
 use crate::learn::{LessonSource, LinkedLesson};
+use crate::ptr::Ptr;
 use crate::session::{Session, SessionAction};
 use crate::stepper::Position;
 use crate::teach::slides::{Motion, Origin, Show, SlideAction};

@@ -17,13 +17,14 @@ use super::Effect::{CatchUp, DiscardText};
 use super::*;
 use crate::components::documents::Documents;
 use crate::components::notice::Topic;
+use crate::fixtures;
 use crate::learn::catalog::{Answer, Catalog};
 use crate::learn::{Launch, LearnPage, LessonSource};
+use crate::ptr::Ptr;
 use crate::session::{Lifecycle, Response};
 use crate::stepper::Position;
 use crate::teach::TeachTab;
 use crate::view::{DocumentAction, KeysAction, Panel};
-use crate::{Ptr, fixtures};
 
 const GO: Effect = Effect::Send(Command::Run(Run::Go { speed: 1000 }));
 

@@ -11,7 +11,7 @@ use protocol::query::{AnyQuery, Query, QueryResult, Source, ValueQuery};
 use protocol::{SubscriptionId, View as Command, snapshot};
 
 use super::{Erased, QueryState};
-use crate::Ptr;
+use crate::ptr::Ptr;
 use crate::session::Session;
 use crate::view::View;
 

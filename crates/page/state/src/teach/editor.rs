@@ -6,7 +6,7 @@ use protocol::worker::ClusterKind;
 use super::edits::Part;
 use super::problems::Report;
 use super::recording::Recording;
-use crate::Ptr;
+use crate::ptr::Ptr;
 use crate::session::Session;
 
 /// The open draft.

@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 use protocol::teach::{Job, Replay};
 
-use crate::Ptr;
+use crate::ptr::Ptr;
 
 /// What the teacher's tools hold. It outlasts a cluster, such as that of a replay.
 #[derive(Clone, Debug, Default)]

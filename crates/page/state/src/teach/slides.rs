@@ -4,7 +4,7 @@ use protocol::slides::{Deck, Script, Slide};
 use protocol::{Mode, RunProgress};
 
 use super::TeachTab;
-use crate::Ptr;
+use crate::ptr::Ptr;
 
 /// Where a presentation was started, and returns to.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -199,7 +199,7 @@ mod tests {
     use protocol::slides::{Deck, Slide};
 
     use super::*;
-    use crate::Ptr;
+    use crate::ptr::Ptr;
     use crate::teach::slides::{Motion, Origin};
 
     fn step(view: ViewSelection, kinds: Vec<ActionKind>) -> Step {

@@ -9,9 +9,9 @@ use crate::components::hex::{Hex, LayerRef};
 use crate::components::size::Size;
 use crate::components::size_bar::shares;
 use crate::components::text::Text;
-use crate::state::Ptr;
 use crate::state::components::cells::first_byte;
 use crate::state::highlight::Highlight;
+use crate::state::ptr::Ptr;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 

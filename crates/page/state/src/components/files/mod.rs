@@ -10,9 +10,9 @@ use std::rc::Rc;
 
 use protocol::query::FileEntry;
 
-use crate::Ptr;
 use crate::components::files::rules::{HOME, OpenError, Taken, abbreviate, file_name, parent};
 use crate::components::files::upload::{Target, Upload};
+use crate::ptr::Ptr;
 use crate::view::{Panel, View};
 
 /// A file operation that is waiting for the user.

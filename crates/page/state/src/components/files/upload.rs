@@ -7,11 +7,11 @@ use protocol::ViewKind;
 use serde::Deserialize;
 use serde_bytes::ByteBuf;
 
-use crate::Ptr;
 use crate::components::files::handler::Handler;
 use crate::components::files::key_material::contains_keys;
 use crate::components::files::rules::MAX_MIB;
 use crate::components::snapshot::Status;
+use crate::ptr::Ptr;
 use crate::view::{Subject, View};
 
 /// The browser's `File`, which only an effect can read.

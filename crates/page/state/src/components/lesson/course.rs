@@ -5,9 +5,9 @@ use protocol::lesson::LessonSummary;
 use protocol::teach::{exercise_id, exercises, followed_lesson, is_essential};
 pub use protocol::worker::{LessonProgress, RunningLesson};
 
-use crate::Ptr;
 use crate::components::lesson::assignment::{self, Assignment, Exercise};
 use crate::learn::catalog::Catalog;
+use crate::ptr::Ptr;
 
 /// The most exercises in one assignment.
 pub(crate) const MAX_EXERCISES: usize = 50;

@@ -175,7 +175,7 @@ mod tests {
         let shown = |view_kind, mode, next| {
             let progress = protocol::RunProgress { mode, ..Default::default() };
             let session =
-                Session { progress, path: crate::Ptr::new(path(&GET[..4], next)), ..Session::default() };
+                Session { progress, path: crate::ptr::Ptr::new(path(&GET[..4], next)), ..Session::default() };
             has_steps(&session, &View { view_kind, ..View::new("", "") })
         };
         let (running, next) = (Mode::RealTime { speed: 1000 }, Some(GET[4]));

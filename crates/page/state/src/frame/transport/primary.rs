@@ -173,8 +173,8 @@ mod tests {
     use protocol::{Mode, RunProgress};
 
     use super::*;
-    use crate::Ptr;
     use crate::fixtures::{GET, path};
+    use crate::ptr::Ptr;
     use crate::scenario::ScenarioAction;
     use crate::session::{Lifecycle, Timeline};
     use crate::stepper::{Position, StepperAction};

@@ -9,7 +9,7 @@ use protocol::sizing::{
 };
 
 pub use self::charts::growth_chart;
-use crate::Ptr;
+use crate::ptr::Ptr;
 
 /// The number of runs that are kept for comparison.
 const MAX_RUNS: usize = 8;
