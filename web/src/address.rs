@@ -8,11 +8,13 @@ use protocol::lesson::{BytesTab, EncryptionTab};
 use trace::Stage;
 
 use crate::host;
+use crate::state::components::documents::DocumentAction;
 use crate::state::components::files::samples;
 use crate::state::learn::{Launch, LearnPage, LessonSource, LinkedLesson};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::teach::TeachTab;
-use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction};
+use crate::state::view::{Panel, View, ViewAction};
+use crate::state::views::bytes::Subject;
 use crate::state::views::sizing::Form;
 
 /// Returns the view that the URL names.

@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 use crate::highlight::use_highlight;
 use crate::host;
-use crate::state::components::lesson::views::Pick;
 use crate::state::view::View;
+use crate::state::view::lesson::Pick;
 
 /// The element that shows a [`Selection`]. A variant without a value marks only the item that is selected.
 pub enum Item<'a> {

@@ -16,7 +16,6 @@ use crate::effects::terminals;
 use crate::host;
 use crate::state::components::field_footer;
 use crate::state::frame::transport;
-use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::{Highlight, HighlightAction, parent, related};
 use crate::state::inspected::Inspected;
 use crate::state::learn::LearnPage;
@@ -24,7 +23,9 @@ use crate::state::page::{SlideIntent, SteppingIntent};
 use crate::state::ptr::Ptr;
 use crate::state::session::Session;
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{KeysAction, Panel, View, ViewAction};
+use crate::state::view::frame::{FrameAction, Tab};
+use crate::state::view::{Panel, View, ViewAction};
+use crate::state::views::keys::KeysAction;
 use crate::store::Handle;
 use crate::ui::Ui;
 

@@ -4,12 +4,12 @@ use yew::prelude::*;
 
 use crate::state::components::api_server::SelectedServer;
 pub use crate::state::components::icon::Icon;
-use crate::state::frame::FrameAction;
+use crate::state::frame::parts::ViewParts;
+use crate::state::learn::Guidance;
 use crate::state::page::Message;
-use crate::state::session::Guidance;
 use crate::state::stepper::StepperAction;
 use crate::state::view::ViewAction;
-use crate::state::views::parts::ViewParts;
+use crate::state::view::frame::FrameAction;
 use crate::store::Dispatcher;
 use i18n::T;
 

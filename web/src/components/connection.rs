@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::components::text_field::TextField;
 use crate::host;
-use crate::state::components::connection::{Status, WATCH_DELAY};
+use crate::state::frame::connection::{Status, WATCH_DELAY};
 use crate::state::page::ClusterIntent;
 use crate::state::session::Session;
 use crate::ui::Ui;

@@ -11,10 +11,11 @@ use yew::prelude::*;
 use crate::effects::suggestions;
 use crate::highlight::use_highlight;
 use crate::host::{self, Editor, Hooks};
+use crate::state::components::documents::{Doc, DocumentAction};
 use crate::state::highlight::{Highlight, HighlightAction};
 use crate::state::page::CommandIntent;
 use crate::state::ptr::Ptr;
-use crate::state::view::{Doc, DocumentAction, ViewAction};
+use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]

@@ -3,8 +3,8 @@
 use i18n::{msg, say};
 use yew::prelude::*;
 
+use crate::state::components::documents::Doc;
 use crate::state::page::CommandIntent;
-use crate::state::view::Doc;
 use crate::ui::Ui;
 
 /// Returns nothing for an ordinary file.

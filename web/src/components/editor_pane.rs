@@ -9,8 +9,8 @@ use super::editor::ManifestEditor;
 use super::editor_bar::editor_bar;
 use super::field_footer::FieldFooter;
 use super::files::files_button;
+use crate::state::components::documents::Doc;
 use crate::state::ptr::Ptr;
-use crate::state::view::Doc;
 use crate::ui::{Icon, Ui, icon};
 
 /// How many diagnostics are listed.

@@ -11,8 +11,8 @@ use crate::highlight::use_highlight;
 use crate::state::components::field_footer::paths_in;
 use crate::state::highlight::HighlightAction;
 use crate::state::ptr::Ptr;
-use crate::state::view::{Subject, ViewAction};
-use crate::state::views::bytes::BytesAction;
+use crate::state::view::ViewAction;
+use crate::state::views::bytes::{BytesAction, Subject};
 use crate::ui::Ui;
 use i18n::{Msg, T, msg, num, say};
 

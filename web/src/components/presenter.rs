@@ -7,9 +7,9 @@ use yew::prelude::*;
 
 use super::lesson::text::plain;
 use crate::host;
-use crate::state::frame::FrameAction;
 use crate::state::page::SlideIntent;
 use crate::state::teach::slides::Show;
+use crate::state::view::frame::FrameAction;
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]

@@ -3,7 +3,7 @@
 use i18n::{Msg, msg};
 use yew::prelude::*;
 
-use crate::state::views::parts::Tool;
+use crate::state::frame::parts::Tool;
 use crate::ui::{Seg, Ui};
 
 /// Renders a detail. `selected` is one of `tabs`.

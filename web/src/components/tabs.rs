@@ -3,7 +3,7 @@
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::state::frame::{FrameAction, Tab};
+use crate::state::view::frame::{FrameAction, Tab};
 use crate::ui::Ui;
 
 /// A tab and its label.

@@ -10,9 +10,10 @@ use yew::prelude::*;
 use crate::effects::query::use_query;
 use crate::effects::terminals;
 use crate::host::{self, Hooks};
-use crate::state::frame::FrameAction;
+use crate::state::components::documents::DocumentAction;
 use crate::state::page::SteppingIntent;
-use crate::state::view::{DocumentAction, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::view::frame::FrameAction;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 

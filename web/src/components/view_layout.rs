@@ -1,6 +1,6 @@
 //! The structure of a view: a headline with tools beside it, a figure and a detail.
 //!
-//! A view passes all that it has, and this shows the [parts](crate::state::views::parts) that were asked for.
+//! A view passes all that it has, and this shows the [parts](crate::state::frame::parts) that were asked for.
 
 use i18n::headline::{Headline, Tone};
 use i18n::{Msg, T, msg};
@@ -10,10 +10,10 @@ use yew::prelude::*;
 
 use super::popover::{MenuHandle, use_menu};
 use super::size::{Size, use_size};
+use crate::state::frame::parts::Tool;
 use crate::state::page::ClusterIntent;
 use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
-use crate::state::views::parts::Tool;
 use crate::state::views::raft::faults::restart_members;
 use crate::ui::{Icon, Ui, icon};
 

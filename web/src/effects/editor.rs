@@ -13,12 +13,12 @@ use yew::prelude::*;
 use super::query::{self, EXCERPT, QueryState, WHOLE, use_query};
 use super::storage::{pref, set_pref};
 use crate::host;
-use crate::state::components::documents::Documents;
+use crate::state::components::documents::{Doc, DocumentAction, Documents};
 use crate::state::components::files::rules;
 use crate::state::inspected::{self, Inspected};
 use crate::state::page::FileIntent;
 use crate::state::session::Session;
-use crate::state::view::{Doc, DocumentAction, View, ViewAction};
+use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
 /// With `own`, the user's own cluster is running and unsaved text is stored for the next visit.

@@ -5,15 +5,16 @@ use protocol::worker::Request;
 use wasm_bindgen::prelude::*;
 
 use super::{editor, jobs, prefs, query, snapshot, storage, terminals, worker};
-use crate::state::components::connection;
-use crate::state::components::lesson::course::{Course, CourseAction};
+use crate::state::components::documents::DocumentAction;
 use crate::state::components::notice::Topic;
-use crate::state::frame::FrameAction;
+use crate::state::frame::connection;
+use crate::state::learn::course::{Course, CourseAction};
 use crate::state::page::{Effect, FocusTarget, Link, Page, Reply};
 use crate::state::ptr::Ptr;
 use crate::state::session::{SessionAction, Share};
 use crate::state::teach::results;
-use crate::state::view::{DocumentAction, Environment, View, ViewAction};
+use crate::state::view::frame::FrameAction;
+use crate::state::view::{Environment, View, ViewAction};
 use crate::store::Dispatcher;
 use crate::{address, dom, host};
 

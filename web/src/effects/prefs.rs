@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::storage::{pref, set_pref};
 use crate::host;
-use crate::state::frame::Frame;
+use crate::state::view::frame::Frame;
 use i18n::{Lang, Msg, msg};
 
 /// Names of the preferences that store the splitters' positions.

@@ -7,7 +7,7 @@ use js_sys::JSON;
 use serde::{Serialize, de::DeserializeOwned};
 use wasm_bindgen::prelude::*;
 
-use crate::state::components::lesson::assignment::{Assignment, AssignmentChange, keep_within_budget};
+use crate::state::learn::assignment::{Assignment, AssignmentChange, keep_within_budget};
 use crate::state::teach::library::LibraryChange;
 
 const ASSIGNMENTS: &str = "assignments";

@@ -12,6 +12,7 @@ use super::commands::Commands;
 use crate::components::learn_link;
 use crate::effects::query::{QueryState, use_query};
 use crate::state::following::command::{Followed, Instead, Named};
+use crate::state::frame::parts::Tool;
 use crate::state::frame::transport;
 use crate::state::learn::failure;
 use crate::state::page::SteppingIntent;
@@ -19,7 +20,6 @@ use crate::state::session::Session;
 use crate::state::stepper::Screen;
 use crate::state::view::View;
 use crate::state::views::overview::following::title;
-use crate::state::views::parts::Tool;
 use crate::store::Handle;
 use crate::ui::{Icon, Ui, icon};
 

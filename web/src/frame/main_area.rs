@@ -10,8 +10,6 @@ use crate::components::size::use_size;
 use crate::components::snapshot::SnapshotBar;
 use crate::components::upload;
 use crate::effects::query::{self, use_query};
-use crate::state::components::api_server;
-use crate::state::components::files::upload::Target;
 use crate::state::inspected::Inspected;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
@@ -36,9 +34,8 @@ pub fn main_area(Props { ui, session, view, inspected, has_menu, has_footer }: &
     let node = use_node_ref();
     let size = use_size(&node);
     let (t, kind) = (ui.t, view.view_kind);
-    let requests =
-        use_query(api_server::shows_request(view).then(query::user_requests)).found().unwrap_or_default();
-    let target = Target::of_view(view);
+    let requests = use_query(view.shows_request().then(query::user_requests)).found().unwrap_or_default();
+    let target = view.drop_target();
     html! {
         <main
             class={classes!("card", "main", view.frame.in_picture.then_some("in-picture"))}

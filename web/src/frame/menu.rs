@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::effects::prefs::{Prefs, PrefsAction};
-use crate::state::frame::FrameAction;
 use crate::state::frame::place::Place;
 use crate::state::learn::LearnPage;
 use crate::state::page::{ClusterIntent, EditorIntent};
+use crate::state::view::frame::FrameAction;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Icon, Ui, icon};
 use i18n::{Lang, Msg, T, msg, num, say};

@@ -5,8 +5,8 @@ use protocol::ViewKind;
 use yew::prelude::*;
 
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::state::frame::{FrameAction, Tab};
 use crate::state::learn::LearnPage;
+use crate::state::view::frame::{FrameAction, Tab};
 use crate::state::view::{View, ViewAction};
 use crate::ui::{Icon, Ui, icon};
 

@@ -7,9 +7,9 @@ use yew::prelude::*;
 use super::menu::{Menu, focus_toggle, language_select, places};
 use crate::components::search_field::search_field;
 use crate::effects::prefs::Prefs;
-use crate::state::frame::FrameAction;
 use crate::state::frame::place::Place;
 use crate::state::page::{ClusterIntent, SteppingIntent};
+use crate::state::view::frame::FrameAction;
 use crate::ui::{Icon, Ui, icon, logo};
 
 #[derive(Properties, PartialEq)]

@@ -7,8 +7,8 @@ use yew::prelude::*;
 use super::standing::{finished, mark, minutes, status};
 use crate::components::lesson::name::save_form;
 use crate::components::lesson::text::plain;
-use crate::state::components::lesson::assignment::Assignment;
-use crate::state::components::lesson::course::Course;
+use crate::state::learn::assignment::Assignment;
+use crate::state::learn::course::Course;
 use crate::state::page::CourseIntent;
 use crate::ui::Ui;
 

@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use super::standing::{finished, mark, minutes, status};
 use crate::components::learn_link::{to_answer, to_lesson};
-use crate::state::components::lesson::course::{Course, NextLesson, Standing};
 use crate::state::learn::Launch;
 use crate::state::learn::catalog::{Catalog, ILLUSTRATED, Lesson};
+use crate::state::learn::course::{Course, NextLesson, Standing};
 use crate::state::view::ViewAction;
 use crate::ui::{Icon, Ui, icon};
 

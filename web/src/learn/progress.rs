@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::components::upload;
 use crate::state::components::files::upload::Target;
-use crate::state::components::lesson::course::Course;
+use crate::state::learn::course::Course;
 use crate::state::page::CourseIntent;
 use crate::ui::Ui;
 

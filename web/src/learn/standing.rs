@@ -3,7 +3,7 @@
 use i18n::{T, msg, say};
 use yew::prelude::*;
 
-use crate::state::components::lesson::course::Standing;
+use crate::state::learn::course::Standing;
 use crate::ui::{Icon, icon};
 
 /// Counts the finished exercises.

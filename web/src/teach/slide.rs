@@ -12,10 +12,10 @@ use crate::components::lesson::text::{plain, words};
 use crate::components::presenter::{keys, place};
 use crate::evidence::use_outline;
 use crate::state::components::glossary::part_class;
-use crate::state::frame::FrameAction;
 use crate::state::page::SlideIntent;
 use crate::state::teach::slides::{Motion, Show};
 use crate::state::view::View;
+use crate::state::view::frame::FrameAction;
 use crate::store::Handle;
 use crate::ui::Ui;
 

@@ -8,7 +8,8 @@ use protocol::worker::Sharing;
 use crate::learn::Launch;
 use crate::session::Session;
 use crate::stepper::Position;
-use crate::view::{Panel, Subject, View};
+use crate::view::{Panel, View};
+use crate::views::bytes::Subject;
 
 /// Returns the URL's parameters for the current state.
 pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {

@@ -16,11 +16,11 @@
 pub mod command;
 
 use protocol::query::{Request, ShownCommand};
-use protocol::{RunId, TraceId};
+use protocol::{RunId, TraceId, ViewKind};
 use trace::{Phase, Pipeline, Stage};
 
-use crate::components::api_server;
-use crate::components::lesson::step;
+use crate::following::command::Followed;
+use crate::learn::Guidance;
 use crate::session::Session;
 use crate::stepper::Position;
 use crate::view::View;
@@ -125,10 +125,19 @@ impl Candidate {
     }
 }
 
+/// Reports whether Overview is the start screen: no request or command is followed, and no lesson runs.
+pub fn is_start_screen(session: &Session, view: &View) -> bool {
+    view.view_kind == ViewKind::Overview
+        && session.guidance() == Guidance::Free
+        && session.following.trace.is_none()
+        && session.path.steps.passed.is_empty()
+        && session.shown_command().is_none()
+}
+
 /// Returns the request that the step being read is about. It stays on screen, whatever the learner runs.
 pub fn lesson_request(session: &Session, view: &View) -> Option<TraceId> {
     let lesson = session.lesson.as_ref()?;
-    lesson.steps.get(step::reading(lesson, view))?.request
+    lesson.steps.get(view.step_being_read(lesson))?.request
 }
 
 /// Reports whether a lesson's step names a phase or stage of a write. It is then about the last write, whatever has
@@ -220,11 +229,21 @@ pub enum ServerRequest {
 /// Decides what to show if the API server whose process is `name` is selected. `user_requests` are newest first.
 pub fn for_server(session: &Session, view: &View, user_requests: &[Request], name: &str) -> ServerRequest {
     let received = |request: &Request| request.server.as_deref() == Some(name);
-    if !api_server::shows_request(view) || received(&session.path.request) {
+    if !view.shows_request() || received(&session.path.request) {
         return ServerRequest::Keep;
     }
     let latest = user_requests.iter().find(|request| received(request));
     latest.map_or(ServerRequest::Unfollow, |request| ServerRequest::Follow(request.trace))
+}
+
+/// Returns the index of the server that received the request on screen, if another one is selected. The selector is
+/// above the request and reads as its heading, so it has to name that server.
+pub fn server_correction(session: &Session, view: &View) -> Option<usize> {
+    // The path of a request can still arrive after the user has stopped following it.
+    let is_shown = view.shows_request() && session.trace() == Followed::of(session, view).trace;
+    let name = session.path.request.server.as_ref().filter(|_| is_shown)?;
+    let index = session.cluster.apiservers.iter().position(|server| server.process.name == *name)?;
+    (index != view.cluster.api_server).then_some(index)
 }
 
 #[cfg(test)]

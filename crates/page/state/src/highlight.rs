@@ -6,7 +6,6 @@ use std::rc::Rc;
 use protocol::lesson::Selection;
 use protocol::query::Value;
 
-use crate::inspected;
 use crate::ptr::Ptr;
 
 /// Returns the offsets at which a path's parts end: `spec.containers[0].image` has four. Quoted keys in brackets are
@@ -38,7 +37,7 @@ pub struct Highlight {
     pub hover: Option<Rc<str>>,
     /// The field that stays highlighted.
     pub pinned: Option<Rc<str>>,
-    /// The field that is followed without either: see [`inspected::followed`]. No action sets it.
+    /// The field that is followed without either: see [`crate::inspected::followed`]. No action sets it.
     pub default: Option<Rc<str>>,
     /// The offsets that a lesson has highlighted in a decrypted value, inclusive.
     pub bytes: Option<(u32, u32)>,
@@ -119,7 +118,7 @@ impl Highlight {
                 next
             }
             HighlightAction::Inspect(value) => {
-                let Some(kind) = inspected::field(&value, "kind") else { return self };
+                let Some(kind) = field(&value, "kind") else { return self };
                 let same_kind = self.kind.as_deref().is_none_or(|known| known == kind);
                 let applies =
                     |path: &Rc<str>| same_kind || value.fields.iter().any(|f| related(path, &f.path));
@@ -132,6 +131,11 @@ impl Highlight {
         };
         if next == *self { self } else { next.into() }
     }
+}
+
+/// Returns the value of a field, without quotes.
+pub fn field<'a>(value: &'a Value, path: &str) -> Option<&'a str> {
+    value.fields.iter().find(|field| field.path == path).map(|field| field.value.trim_matches('"'))
 }
 
 /// Returns the path of the field that contains this one.

@@ -5,13 +5,13 @@ use protocol::lesson::OverviewTab;
 use protocol::query::{Field, Source, Value};
 use protocol::{TraceId, ViewKind};
 
-use crate::components::api_server;
 use crate::following::command::Followed;
-use crate::highlight::related;
+use crate::highlight::{field, related};
 use crate::ptr::Ptr;
 use crate::query::QueryState;
 use crate::session::Session;
-use crate::view::{Subject, View};
+use crate::view::View;
+use crate::views::bytes::Subject;
 use crate::views::bytes::layers::default_span;
 
 /// The selected value, and the editor's text.
@@ -59,11 +59,6 @@ pub fn is_outdated(text: &Value, e: &Explanation) -> bool {
     !starts.is_empty() && !text.fields.iter().filter(|own| related(path, &own.path)).any(agrees)
 }
 
-/// Returns the value of a field, without quotes.
-pub fn field<'a>(value: &'a Value, path: &str) -> Option<&'a str> {
-    value.fields.iter().find(|field| field.path == path).map(|field| field.value.trim_matches('"'))
-}
-
 /// Returns the kind and the name of an object.
 pub fn identity(value: &Value) -> Option<(String, String)> {
     Some((field(value, "kind")?.to_owned(), field(value, "metadata.name")?.to_owned()))
@@ -72,7 +67,7 @@ pub fn identity(value: &Value) -> Option<(String, String)> {
 /// Returns the request that is shown: the followed one, unless Bytes stays on an earlier write.
 pub fn request(session: &Session, view: &View) -> Option<TraceId> {
     match Followed::of(session, view) {
-        Followed { is_on_overview: false, trace, .. } if api_server::shows_request(view) => trace,
+        Followed { is_on_overview: false, trace, .. } if view.shows_request() => trace,
         _ => session.now.trace.or(session.following.trace),
     }
 }

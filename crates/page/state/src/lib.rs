@@ -1,8 +1,15 @@
 //! The page's state, and the function that changes it. Nothing here uses Yew, the browser or the engine.
 //!
-//! [`session`] is what the worker has reported, [`view`] what is open and selected, and [`highlight`] the highlighted
-//! field. [`page`] owns all three, and turns each message into a new state and effects. [`query`] gets each
-//! view its data.
+//! The modules form layers. Each uses only its own layer and those above it, and there are no cycles.
+//!
+//! | Layer | Modules |
+//! |---|---|
+//! | Plain values | [`ptr`], [`shell`], [`stepper`], [`scenario`], [`highlight`] |
+//! | Parts of the state, and calculations on them | [`components`], [`learn`], [`teach`] |
+//! | What the worker has reported | [`session`] |
+//! | What is open and selected | [`views`] has each view's state and layout; [`view`] combines them |
+//! | What follows from both | [`following`], [`query`], [`inspected`], [`address`], [`share`], [`frame`] |
+//! | The owner | [`page`] turns each message into a new state and effects |
 //!
 //! Only the few query results that decisions depend on are part of the session. Any other belongs to the
 //! component that subscribed to it.

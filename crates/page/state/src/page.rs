@@ -48,13 +48,13 @@ pub use self::lesson::LessonIntent;
 pub use self::message::{Message, Reply};
 pub use self::slides::SlideIntent;
 pub use self::stepping::SteppingIntent;
-use crate::components::lesson::course::Course;
 use crate::components::notice::Topic;
-use crate::frame::FrameAction;
 use crate::highlight::Highlight;
 use crate::learn::LinkedLesson;
+use crate::learn::course::Course;
 use crate::session::{Session, SessionAction};
 use crate::stepper::StepperAction;
+use crate::view::frame::FrameAction;
 use crate::view::{View, ViewAction};
 
 /// The page's state. Each part is replaced when it changes, so that comparing pointers tells what to render.

@@ -18,11 +18,11 @@ use protocol::view::Focus;
 use protocol::worker::{Cause, ClusterKind, Message, NoticeKind, Ownership, Saving, Start, UserAction};
 use protocol::{Command, Diagnostic, Event, Input, Mode, RunId, RunProgress, TermId, TraceId};
 
-use crate::components::lesson::course::{Course, CourseAction};
 use crate::components::notice::{Notices, Topic};
+use crate::learn::Guidance;
+use crate::learn::course::{Course, CourseAction};
 use crate::ptr::Ptr;
 use crate::session::terminals::{EditRequest, Terminals};
-pub use crate::share::Share;
 use crate::teach::Teach;
 use crate::teach::slides::{Show, SlideAction, Slides};
 
@@ -43,19 +43,6 @@ pub enum Lifecycle {
     },
     /// Nothing is pending.
     Ready,
-}
-
-/// How far a lesson decides what the views offer and explain.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Guidance {
-    /// There is no lesson.
-    Free,
-    /// A lesson gives the instructions, so the views make no suggestions of their own.
-    Lesson,
-    /// The same, and the learner is to find the way, so no button does the task.
-    Challenge,
-    /// A challenge in which finding the cause of a fault is the task, so no banner names it.
-    Incident,
 }
 
 /// The scenario of an answer, which a guest cluster has played.
@@ -130,6 +117,32 @@ pub struct Following {
     pub awaited: Option<(TermId, bool)>,
     /// What the link that opened this cluster shows, until the user enters a command.
     pub linked: Option<Focus>,
+}
+
+/// The outcome of sharing the cluster or the lesson.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Share {
+    /// This URL was copied.
+    Link(String),
+    /// The browser has not copied this URL.
+    Uncopied(String),
+    /// The cluster was downloaded, because nobody else can open a link to this page.
+    File,
+    /// The cluster cannot be reproduced from its inputs.
+    Unavailable,
+}
+
+impl Share {
+    /// Returns the locale key of the sentence that reports it, and the URL if there is one.
+    pub fn report(&self, in_lesson: bool) -> (Msg, Option<&str>) {
+        match self {
+            Share::Link(link) if in_lesson => (msg::CLUSTER_SHARED_LESSON, Some(link)),
+            Share::Link(link) => (msg::CLUSTER_SHARED, Some(link)),
+            Share::Uncopied(link) => (msg::CLUSTER_SHARED_UNCOPIED, Some(link)),
+            Share::File => (msg::CLUSTER_SHARED_FILE, None),
+            Share::Unavailable => (msg::CLUSTER_UNLINKED, None),
+        }
+    }
 }
 
 /// The copies of the cluster outside the engine.
@@ -393,6 +406,13 @@ impl Session {
     /// Returns the presentation, unless the teacher has left its script.
     pub fn on_script(&self) -> Option<&Show> {
         self.slides.show.as_ref().filter(|show| show.is_on_script(&self.progress))
+    }
+
+    /// Reports whether the cluster is the preview of the draft's present initial state.
+    pub fn runs_preview(&self) -> bool {
+        self.kind == ClusterKind::Preview
+            && self.lesson.is_some()
+            && self.teach.editor.is_previewed_by(self.cluster_number)
     }
 
     /// Reports whether a lesson of the first hour runs. Notices with terms that it does not introduce are left out.

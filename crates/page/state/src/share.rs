@@ -1,38 +1,11 @@
-//! What a share link restores besides the cluster and the URL's parameters, and the outcome of sharing.
+//! What a share link restores besides the cluster and the URL's parameters.
 
-use i18n::{Msg, msg};
 use protocol::query::Stride;
 use protocol::view::Focus;
 use trace::Stage;
 
 use crate::session::Session;
 use crate::stepper::{Position, Screen, Stepper};
-
-/// The outcome of sharing the cluster or the lesson.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Share {
-    /// This URL was copied.
-    Link(String),
-    /// The browser has not copied this URL.
-    Uncopied(String),
-    /// The cluster was downloaded, because nobody else can open a link to this page.
-    File,
-    /// The cluster cannot be reproduced from its inputs.
-    Unavailable,
-}
-
-impl Share {
-    /// Returns the locale key of the sentence that reports it, and the URL if there is one.
-    pub fn report(&self, in_lesson: bool) -> (Msg, Option<&str>) {
-        match self {
-            Share::Link(link) if in_lesson => (msg::CLUSTER_SHARED_LESSON, Some(link)),
-            Share::Link(link) => (msg::CLUSTER_SHARED, Some(link)),
-            Share::Uncopied(link) => (msg::CLUSTER_SHARED_UNCOPIED, Some(link)),
-            Share::File => (msg::CLUSTER_SHARED_FILE, None),
-            Share::Unavailable => (msg::CLUSTER_UNLINKED, None),
-        }
-    }
-}
 
 /// Returns what is on screen, for a link.
 pub fn focus(session: &Session, stepper: &Stepper) -> Focus {

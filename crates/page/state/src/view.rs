@@ -1,33 +1,34 @@
 //! What is open and selected. Each concern has its own module; this one combines them and applies the effects of one on
 //! another.
 
+mod files;
+pub mod frame;
+pub mod lesson;
+pub mod snapshot;
+
 use std::rc::Rc;
 
 use i18n::Lang;
 use protocol::ViewKind;
-use protocol::lesson::{self, BytesTab, SelectionKind, ViewSelection};
+use protocol::lesson::{BytesTab, Selection, SelectionKind, ViewSelection};
 use protocol::scenario::{ScenarioId, State};
 use protocol::view::Breakpoint;
 
-use crate::components::documents::Documents;
-pub use crate::components::documents::{Doc, DocumentAction};
+use crate::components::documents::{DocumentAction, Documents};
 use crate::components::files::rules::abbreviate;
 use crate::components::files::{Files, FilesAction};
-use crate::components::lesson::views::Pick;
-use crate::components::snapshot::{Snapshot, SnapshotAction};
-pub use crate::frame::Panel;
-use crate::frame::{Frame, FrameAction, Tab};
 use crate::learn::{Launch, LearnPage};
 use crate::ptr::Ptr;
 use crate::scenario::{Moment, Playing, ScenarioAction};
 use crate::stepper::{Position, Stepper, StepperAction};
 use crate::teach::{Replaying, TeachTab};
-use crate::views::bytes::{BytesAction, BytesSource};
-pub use crate::views::bytes::{DecoderInput, Subject};
+use crate::view::frame::{Frame, FrameAction, Tab};
+use crate::view::lesson::Pick;
+use crate::view::snapshot::{Snapshot, SnapshotAction};
+use crate::views::bytes::{BytesAction, BytesSource, Subject};
 use crate::views::changes::{ChangesAction, ChangesSelection};
 use crate::views::encryption::{EncryptionAction, EncryptionSelection};
-use crate::views::keys::KeySelection;
-pub use crate::views::keys::KeysAction;
+use crate::views::keys::{KeySelection, KeysAction};
 use crate::views::metrics::{MetricsAction, MetricsSelection};
 use crate::views::overview::picture::PictureSelection;
 use crate::views::presentation::Presentation;
@@ -51,13 +52,36 @@ pub struct Environment {
 
 impl Environment {
     /// Returns the language as the engine names it.
-    pub fn lesson_lang(&self) -> lesson::Lang {
+    pub fn lesson_lang(&self) -> protocol::lesson::Lang {
         match self.lang {
-            Lang::En => lesson::Lang::En,
-            Lang::Ko => lesson::Lang::Ko,
-            Lang::Ja => lesson::Lang::Ja,
+            Lang::En => protocol::lesson::Lang::En,
+            Lang::Ko => protocol::lesson::Lang::Ko,
+            Lang::Ja => protocol::lesson::Lang::Ja,
         }
     }
+}
+
+/// A panel that opens over the main area.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Panel {
+    /// The file list.
+    Files,
+    /// What the status opens: what works, pausing, undo and rewind, and the cluster's settings and file.
+    Cluster,
+    /// The keyboard shortcuts.
+    Help,
+    /// The glossary.
+    Glossary,
+}
+
+impl Panel {
+    /// The panels by their names in URLs.
+    pub const NAMES: [(&str, Panel); 4] = [
+        ("files", Panel::Files),
+        ("world", Panel::Cluster),
+        ("help", Panel::Help),
+        ("words", Panel::Glossary),
+    ];
 }
 
 /// Everything that the user has opened or selected. Except for [`View::cluster`], it outlasts a cluster.
@@ -222,7 +246,7 @@ pub enum ViewAction {
     /// Sets [`View::lesson_step`].
     LessonStep(Option<(String, usize)>),
     /// Opens a view and selects items in it, for a lesson.
-    Lesson(Box<ViewSelection>, Vec<lesson::Selection>),
+    Lesson(Box<ViewSelection>, Vec<Selection>),
     /// The user has selected the byte at this offset of a value.
     Byte(u32),
     /// Leaves the teacher's tools for a view.
@@ -263,6 +287,14 @@ impl View {
     /// Reports whether a view is on screen, and not Learn or the teacher's tools.
     pub fn shows_view(&self) -> bool {
         self.teach.is_none() && self.learn.is_none()
+    }
+
+    /// Reports whether the current view draws the followed request, which only one API server has received.
+    pub fn shows_request(&self) -> bool {
+        matches!(
+            (self.view_kind, self.bytes.subject),
+            (ViewKind::Overview, _) | (ViewKind::Bytes, Subject::Request)
+        )
     }
 
     /// Returns the initial state, with a file open in the editor.

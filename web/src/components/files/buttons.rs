@@ -3,8 +3,9 @@
 use i18n::msg;
 use yew::prelude::*;
 
+use crate::state::components::documents::Doc;
 use crate::state::page::CommandIntent;
-use crate::state::view::{Doc, Panel, ViewAction};
+use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::submit::{Confirm, ValueForm};
 use super::text::{control, words};
 use super::{Props, Render};
-use crate::state::components::lesson::step::{Offer, is_measuring};
+use crate::state::frame::step::{Offer, is_measuring};
 use crate::state::page::LessonIntent;
 use crate::ui::{Icon, icon};
 use i18n::{T, msg, say, terms};

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::effects::terminals;
-use crate::state::components::lesson::step::{current_index, is_measuring, typed_terminal};
+use crate::state::frame::step::{current_index, is_measuring, typed_terminal};
 use crate::{dom, evidence};
 
 #[hook]

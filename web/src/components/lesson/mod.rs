@@ -14,9 +14,9 @@ use protocol::lesson::{Lesson, Line, Predict, Step};
 use yew::prelude::*;
 
 use super::glossary::Glossary;
-use crate::state::components::lesson::course::{Course, Next};
-use crate::state::components::lesson::step;
+use crate::state::frame::step;
 use crate::state::learn::LearnPage;
+use crate::state::learn::course::{Course, Next};
 use crate::state::page::LessonIntent;
 use crate::state::ptr::Ptr;
 use crate::state::session::Session;

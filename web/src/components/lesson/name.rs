@@ -5,8 +5,8 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use crate::components::text_field::TextField;
-use crate::state::components::lesson::assignment::Assignment;
-use crate::state::components::lesson::course::{Course, CourseAction};
+use crate::state::learn::assignment::Assignment;
+use crate::state::learn::course::{Course, CourseAction};
 use crate::state::page::CourseIntent;
 use crate::state::ptr::Ptr;
 use crate::state::session::SessionAction;

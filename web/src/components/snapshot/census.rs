@@ -10,7 +10,8 @@ use yew::prelude::*;
 
 use crate::components::view_layout::ViewLayout;
 use crate::effects::query::use_query;
-use crate::state::view::{KeysAction, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::keys::KeysAction;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::components::text_field::TextField;
 use crate::components::upload;
 use crate::state::components::files::upload::Target;
-use crate::state::components::snapshot::SnapshotAction;
+use crate::state::view::snapshot::SnapshotAction;
 use crate::ui::{Ui, typed};
 
 #[derive(Properties, PartialEq)]

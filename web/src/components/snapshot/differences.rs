@@ -12,9 +12,9 @@ use crate::components::diff::DiffView;
 use crate::components::size::Size;
 use crate::components::view_layout::ViewLayout;
 use crate::effects::query::{QueryState, use_query};
-use crate::state::components::snapshot::{Comparison, Snapshot, SnapshotAction};
+use crate::state::frame::parts::Tool;
 use crate::state::ptr::Ptr;
-use crate::state::views::parts::Tool;
+use crate::state::view::snapshot::{Comparison, Snapshot, SnapshotAction};
 use crate::ui::Ui;
 
 /// The number of a namespace's changes that are shown until the user asks for more.

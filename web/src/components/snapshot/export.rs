@@ -4,7 +4,7 @@ use i18n::msg;
 use protocol::snapshot::Chosen;
 use yew::prelude::*;
 
-use crate::state::components::snapshot::{Snapshot, SnapshotAction, Work};
+use crate::state::view::snapshot::{Snapshot, SnapshotAction, Work};
 use crate::ui::Ui;
 
 /// Renders a button that exports `objects`, of which there are `count`.

@@ -8,8 +8,9 @@ use yew::prelude::*;
 
 use super::export;
 use crate::effects::query::use_query;
-use crate::state::components::snapshot::Snapshot;
-use crate::state::view::{KeysAction, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::view::snapshot::Snapshot;
+use crate::state::views::keys::KeysAction;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]

@@ -6,8 +6,8 @@ use protocol::snapshot::{MAX_BYTES, Refusal};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::state::components::snapshot::{OpenFile, Snapshot, SnapshotAction, Work};
 use crate::state::shell::quoted;
+use crate::state::view::snapshot::{OpenFile, Snapshot, SnapshotAction, Work};
 use crate::ui::{Icon, Ui, icon};
 
 /// The number of unreadable values that are named.

@@ -29,12 +29,13 @@ use crate::components::view_layout::{MIN_DETAIL_HEIGHT, MenuItem, ViewLayout};
 use crate::effects::query::{self, use_query};
 use crate::highlight::use_highlight;
 use crate::state::components::cells::first_byte;
+use crate::state::frame::parts::Tool;
 use crate::state::highlight::Highlight;
 use crate::state::ptr::Ptr;
-use crate::state::view::{DecoderInput, KeysAction, Subject, ViewAction};
-use crate::state::views::bytes::BytesAction;
+use crate::state::view::ViewAction;
 use crate::state::views::bytes::layers::{self, Level};
-use crate::state::views::parts::Tool;
+use crate::state::views::bytes::{BytesAction, DecoderInput, Subject};
+use crate::state::views::keys::KeysAction;
 use crate::ui::{Seg, Ui};
 
 #[derive(Properties, PartialEq)]

@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use super::explained::Outline;
 use crate::components::origin::origin_key;
+use crate::state::frame::parts::Tool;
 use crate::state::highlight::Highlight;
 use crate::state::page::SteppingIntent;
 use crate::state::view::ViewAction;
-use crate::state::views::parts::Tool;
 use crate::ui::{Ui, hex_text};
 
 /// Formats the first bytes of a segment that are before `end`, with an ellipsis if it has more.

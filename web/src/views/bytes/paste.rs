@@ -8,8 +8,8 @@ use crate::components::text_field::TextField;
 use crate::components::upload;
 use crate::host;
 use crate::state::components::files::upload::Target;
-use crate::state::view::{DecoderInput, ViewAction};
-use crate::state::views::bytes::{BytesAction, DecoderAction};
+use crate::state::view::ViewAction;
+use crate::state::views::bytes::{BytesAction, DecoderAction, DecoderInput};
 use crate::ui::{Ui, typed};
 use i18n::{msg, num, say};
 

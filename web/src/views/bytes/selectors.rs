@@ -10,8 +10,9 @@ use yew::prelude::*;
 use super::Props;
 use crate::components::text_field::TextField;
 use crate::evidence::Item;
-use crate::state::view::{KeysAction, Subject, ViewAction};
-use crate::state::views::bytes::BytesAction;
+use crate::state::view::ViewAction;
+use crate::state::views::bytes::{BytesAction, Subject};
+use crate::state::views::keys::KeysAction;
 use crate::ui::typed;
 
 /// Names a span by its stage. A repeated stage is qualified by its process, watcher or attempt.

@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use crate::components::text_field::TextField;
 use crate::dom;
+use crate::state::frame::parts::Tool;
 use crate::state::page::{ClusterIntent, CommandIntent};
 use crate::state::ptr::Ptr;
 use crate::state::views::bytes::rows::node_at;
-use crate::state::views::parts::Tool;
 use crate::ui::{Ui, typed};
 use i18n::{Msg, T, key_text, msg, say};
 

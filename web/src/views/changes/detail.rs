@@ -11,10 +11,11 @@ use crate::components::size::use_size;
 use crate::components::writer::sign;
 use crate::evidence::Item;
 use crate::highlight::other_object;
+use crate::state::frame::parts::Tool;
 use crate::state::page::SteppingIntent;
-use crate::state::view::{KeysAction, ViewAction};
+use crate::state::view::ViewAction;
 use crate::state::views::changes::ChangesAction;
-use crate::state::views::parts::Tool;
+use crate::state::views::keys::KeysAction;
 use crate::ui::Ui;
 use i18n::{T, changes as words, msg, say};
 

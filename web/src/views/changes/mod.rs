@@ -18,11 +18,11 @@ use self::table::Table;
 use crate::components::size::Size;
 use crate::components::view_layout::{MenuItem, ViewLayout};
 use crate::effects::query::use_query;
+use crate::state::frame::parts::Tool;
 use crate::state::page::CommandIntent;
 use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::changes::ChangesAction;
-use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 
 /// The commands that the empty view offers.

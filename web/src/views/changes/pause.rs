@@ -6,8 +6,8 @@ use protocol::query::{Cluster, Process};
 use yew::prelude::*;
 
 use crate::components::popover::{MenuHandle, use_menu};
+use crate::state::frame::parts::Tool;
 use crate::state::ptr::Ptr;
-use crate::state::views::parts::Tool;
 use crate::state::views::raft::consequences::of_process;
 use crate::ui::{Icon, Ui, icon};
 use i18n::{T, msg, say};

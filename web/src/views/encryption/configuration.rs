@@ -9,11 +9,11 @@ use yew::prelude::*;
 use super::servers::restart_note;
 use crate::components::text_field::TextField;
 use crate::effects::query::use_query;
+use crate::state::frame::parts::Tool;
 use crate::state::page::ClusterIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::EncryptionAction;
 use crate::state::views::encryption::configuration::prefixes;
-use crate::state::views::parts::Tool;
 use crate::ui::{Ui, typed};
 use i18n::{T, msg, num, say};
 

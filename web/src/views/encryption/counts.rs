@@ -6,8 +6,9 @@ use protocol::query::encryption::{Encryption, StoredState, StoredValues};
 use yew::prelude::*;
 
 use super::providers::prefix_text;
-use crate::state::view::{KeysAction, ViewAction};
-use crate::state::views::parts::Tool;
+use crate::state::frame::parts::Tool;
+use crate::state::view::ViewAction;
+use crate::state::views::keys::KeysAction;
 use crate::ui::Ui;
 use i18n::{key_text, msg, num, say};
 

@@ -5,9 +5,9 @@ use protocol::query::encryption::{Encryption, Kek, KekState, Kms, KmsProvider};
 use yew::prelude::*;
 
 use super::servers::restart_note;
+use crate::state::frame::parts::Tool;
 use crate::state::page::{ClusterIntent, CommandIntent};
 use crate::state::views::encryption::rewrite_command;
-use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 use i18n::{T, duration, msg, num, say};
 

@@ -20,11 +20,11 @@ use self::value::StoredValue;
 use crate::components::size::Size;
 use crate::components::view_layout::{MenuItem, OpenTool, ViewLayout};
 use crate::effects::query::use_query;
+use crate::state::frame::parts::Tool;
 use crate::state::page::ClusterIntent;
 use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::{EncryptionAction, EncryptionSelection};
-use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 
 /// The least width of a value beside another, in px.

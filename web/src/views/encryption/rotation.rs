@@ -7,9 +7,9 @@ use protocol::query::encryption::{
 use yew::prelude::*;
 
 use crate::components::turn_on_encryption::with_new_key;
+use crate::state::frame::parts::Tool;
 use crate::state::page::{ClusterIntent, CommandIntent};
 use crate::state::views::encryption::{migration_command, rewrite_command};
-use crate::state::views::parts::Tool;
 use crate::ui::{Icon, Ui, icon};
 use i18n::{msg, num, say};
 

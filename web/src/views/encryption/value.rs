@@ -12,11 +12,11 @@ use yew::prelude::*;
 use super::key_picker::KeyPicker;
 use crate::components::size::Size;
 use crate::effects::query::{self, QueryState, use_query};
+use crate::state::frame::parts::Tool;
 use crate::state::ptr::Ptr;
 use crate::state::views::bytes::layers;
 use crate::state::views::encryption::excerpt::{Line, excerpt, prefix_len};
 use crate::state::views::encryption::{exposed_revision, remark};
-use crate::state::views::parts::Tool;
 use crate::ui::{Icon, Ui, icon};
 
 /// The width and height that `.stored-value` needs besides its text, in px and in em.

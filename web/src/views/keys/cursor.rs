@@ -5,8 +5,7 @@ use protocol::query::versions::Versions;
 use yew::prelude::*;
 
 use crate::components::text_field::TextField;
-use crate::state::view::KeysAction;
-use crate::state::views::keys::{RevisionError, parse_revision};
+use crate::state::views::keys::{KeysAction, RevisionError, parse_revision};
 use crate::ui::{Icon, Ui, icon};
 
 /// etcd's error for a read after its newest revision.

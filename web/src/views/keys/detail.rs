@@ -7,8 +7,8 @@ use yew::prelude::*;
 use super::Props;
 use super::old_object::OldObjectButtons;
 use crate::components::writer::sign;
+use crate::state::frame::parts::Tool;
 use crate::state::views::keys::can_restore;
-use crate::state::views::parts::Tool;
 
 pub fn detail(Props { ui, selection, file, .. }: &Props, key: &Key) -> Option<Html> {
     let (t, (row, write)) = (ui.t, selection.shown_entry(key)?);

@@ -13,8 +13,7 @@ use super::{cursor, select};
 use crate::components::size::Size;
 use crate::components::writer::sign;
 use crate::evidence::Item;
-use crate::state::view::KeysAction;
-use crate::state::views::keys::Figure;
+use crate::state::views::keys::{Figure, KeysAction};
 use crate::ui::Ui;
 
 /// What stands out in the diagram.

@@ -12,11 +12,10 @@ use crate::components::diff::comparison;
 use crate::components::inspector::unknown_fields;
 use crate::components::size::use_size;
 use crate::effects::query::use_query;
+use crate::state::frame::parts::Tool;
 use crate::state::ptr::Ptr;
-use crate::state::view::KeysAction;
-use crate::state::views::keys::compares_ciphertext;
 use crate::state::views::keys::excerpt::decoded_text;
-use crate::state::views::parts::Tool;
+use crate::state::views::keys::{KeysAction, compares_ciphertext};
 use crate::ui::Ui;
 
 /// The height of a line, in em.

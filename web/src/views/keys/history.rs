@@ -9,8 +9,9 @@ use super::tree::ROW;
 use crate::evidence::Item;
 use crate::state::page::SteppingIntent;
 use crate::state::ptr::Ptr;
-use crate::state::view::{KeysAction, ViewAction};
+use crate::state::view::ViewAction;
 use crate::state::views::changes::ChangesAction;
+use crate::state::views::keys::KeysAction;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]

@@ -9,7 +9,7 @@ use crate::effects::query::use_query;
 use crate::host;
 use crate::state::components::files::FilesAction;
 use crate::state::components::files::{Prompt, rules};
-use crate::state::view::KeysAction;
+use crate::state::views::keys::KeysAction;
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]

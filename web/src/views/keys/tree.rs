@@ -8,7 +8,8 @@ use protocol::query::{KeyRow, Keys};
 use yew::prelude::*;
 
 use crate::state::ptr::Ptr;
-use crate::state::view::{KeysAction, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::keys::KeysAction;
 use crate::state::views::keys::list::KeyListAction;
 use crate::ui::Ui;
 

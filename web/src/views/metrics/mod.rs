@@ -12,10 +12,10 @@ use crate::components::chart::{Chart, frame};
 use crate::components::view_layout::{MenuItem, ViewLayout};
 use crate::effects::query::{self, use_query};
 use crate::evidence::Item;
+use crate::state::frame::parts::Tool;
 use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::metrics::{MetricChart, MetricsAction, MetricsSelection};
-use crate::state::views::parts::Tool;
 use crate::ui::{Seg, Ui};
 
 const TABS: [(MetricsTab, Msg); 4] = [

@@ -15,10 +15,10 @@ use super::summary::merge::three_way;
 use super::summary::parts::{error, head, path};
 use crate::effects::query::{COMMAND_ROWS, use_query};
 use crate::highlight::use_highlight;
+use crate::state::frame::parts::Tool;
 use crate::state::page::{FileIntent, SteppingIntent};
 use crate::state::stepper::Position;
 use crate::state::views::changes::ChangesAction;
-use crate::state::views::parts::Tool;
 use crate::ui::{Seg, Ui};
 
 /// The number of rows that the button below the table adds.

@@ -13,13 +13,14 @@ use super::stop::part_of;
 use super::summary::SummaryView;
 use crate::components::size::Size;
 use crate::effects::query::{self, use_query};
+use crate::state::frame::parts::Tool;
 use crate::state::page::SteppingIntent;
 use crate::state::session::SessionAction;
 use crate::state::stepper::{Position, Screen, StepperAction};
-use crate::state::view::{KeysAction, Subject, ViewAction};
-use crate::state::views::bytes::BytesAction;
+use crate::state::view::ViewAction;
+use crate::state::views::bytes::{BytesAction, Subject};
 use crate::state::views::changes::ChangesAction;
-use crate::state::views::parts::Tool;
+use crate::state::views::keys::KeysAction;
 
 /// The height of the header, in px.
 const HEADER: i32 = 40;

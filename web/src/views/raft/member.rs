@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::links::Links;
 use super::{Props, detail_panel};
 use crate::components::member::Faults;
-use crate::state::views::parts::Tool;
+use crate::state::frame::parts::Tool;
 use crate::state::views::raft::consequences;
 use crate::state::views::raft::faults::Action;
 

@@ -8,7 +8,7 @@ use protocol::query::raft::{Meaning, Message};
 use yew::prelude::*;
 
 use super::{Props, detail_panel};
-use crate::state::views::parts::Tool;
+use crate::state::frame::parts::Tool;
 
 /// The maximum number of held messages listed.
 const HELD: usize = 6;

@@ -5,7 +5,7 @@ use protocol::lesson::Part;
 use yew::prelude::*;
 
 use super::{Props, detail_panel};
-use crate::state::views::parts::Tool;
+use crate::state::frame::parts::Tool;
 use crate::state::views::raft::logs::label;
 
 pub fn detail(props: &Props) -> Html {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::figures::{self, KINDS, bytes_per_second, run_name};
 use super::{dispatch, form, projected, quoted};
-use crate::state::views::parts::Tool;
+use crate::state::frame::parts::Tool;
 use crate::state::views::sizing::{Question, Run, Sizing, SizingAction, Status};
 use crate::ui::{Seg, Ui};
 

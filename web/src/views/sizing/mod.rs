@@ -19,9 +19,9 @@ use yew::prelude::*;
 use crate::components::chart::frame;
 use crate::components::view_layout::{MenuItem, OpenTool, ViewLayout};
 use crate::dom::focus;
+use crate::state::frame::parts::Tool;
 use crate::state::page::FileIntent;
 use crate::state::view::ViewAction;
-use crate::state::views::parts::Tool;
 use crate::state::views::sizing::{Interruption, Sizing, SizingAction, Status};
 use crate::ui::Ui;
 

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::{dispatch, figures, parameters_button, run_button};
 use crate::components::chart::Chart;
 use crate::state::components::chart::ChartData;
-use crate::state::views::parts::Tool;
+use crate::state::frame::parts::Tool;
 use crate::state::views::sizing::{Question, Run, Sizing, SizingAction, Status, growth_chart};
 use crate::ui::{Seg, Ui};
 

@@ -5,7 +5,7 @@ use protocol::sizing::{Parameters, Tier};
 use yew::prelude::*;
 
 use super::{dispatch, figures, parameters_button, run_button, switch};
-use crate::state::views::parts::Tool;
+use crate::state::frame::parts::Tool;
 use crate::state::views::sizing::{Form, Question, Sizing, SizingAction};
 use crate::ui::{Icon, Ui, icon};
 

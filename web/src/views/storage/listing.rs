@@ -9,9 +9,10 @@ use yew::prelude::*;
 use super::select;
 use super::sizes::segment;
 use crate::components::snapshot::StoredVersions;
-use crate::state::view::{KeysAction, ViewAction};
+use crate::state::frame::parts::Tool;
+use crate::state::view::ViewAction;
 use crate::state::views::bytes::BytesAction;
-use crate::state::views::parts::Tool;
+use crate::state::views::keys::KeysAction;
 use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::Ui;
 use i18n::{Msg, key_text, msg, num, say, size};
@@ -31,7 +32,7 @@ const LISTINGS: [(Listing, Msg); 7] = [
 pub fn open_key(ui: &Ui, key: &[u8], revision: Option<i64>, view: ViewKind) {
     ui.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.into()))));
     ui.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
-    ui.dispatch(ViewAction::Bytes(BytesAction::Subject(crate::state::view::Subject::Stored)));
+    ui.dispatch(ViewAction::Bytes(BytesAction::Subject(crate::state::views::bytes::Subject::Stored)));
     ui.dispatch(ViewAction::Show(view));
 }
 

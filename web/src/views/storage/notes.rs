@@ -6,8 +6,8 @@ use protocol::query::storage::{AlarmKind, Database};
 use yew::prelude::*;
 
 use super::{Props, etcdctl, select};
+use crate::state::frame::parts::Tool;
 use crate::state::page::CommandIntent;
-use crate::state::views::parts::Tool;
 use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::Ui;
 

@@ -6,8 +6,8 @@ use protocol::query::storage::{Database, Layout};
 use yew::prelude::*;
 
 use super::etcdctl;
+use crate::state::frame::parts::Tool;
 use crate::state::page::CommandIntent;
-use crate::state::views::parts::Tool;
 use crate::ui::Ui;
 
 /// Renders the sizes that etcd reports, and a member's quota or a snapshot's number of keys.

@@ -17,10 +17,10 @@ use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::components::view_layout::{MenuItem, ViewLayout};
 use crate::effects::query::{QueryState, use_query};
+use crate::state::frame::parts::Tool;
 use crate::state::page::ClusterIntent;
 use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
-use crate::state::views::parts::Tool;
 use crate::state::views::watch_cache::{CacheAction, CachePanel, CacheSelection, motion};
 use crate::ui::Ui;
 

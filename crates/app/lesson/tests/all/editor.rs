@@ -9,7 +9,8 @@ use page_state::teach::edits::{self, Document, Part};
 use page_state::teach::goal_presets::PRESETS;
 use page_state::teach::open_view::OpenView;
 use page_state::teach::recording::Recording;
-use page_state::view::{KeysAction, View, ViewAction};
+use page_state::view::{View, ViewAction};
+use page_state::views::keys::KeysAction;
 use protocol::slides::Script;
 use protocol::worker::Cause;
 use protocol::{Command, Fault, Input, ViewKind};
@@ -300,7 +301,7 @@ fn a_step_that_is_a_challenge_needs_its_goals_at_once_and_can_have_one_that_hold
 fn a_demonstration_has_a_step_for_each_command_fault_and_look_and_can_be_presented() {
     let open = |recording: &mut Recording, actions: Vec<ViewAction>| {
         let view = actions.into_iter().fold(Rc::new(View::new("", "")), View::reduce);
-        recording.stage = OpenView::of(&view, &Default::default());
+        recording.stage = view.open_view(&Default::default());
     };
     let mut editor = Editor::new(false);
     let moves = [

@@ -1,15 +1,16 @@
 //! Drives the page's [`update`] against a real session. A test sends the messages of clicks, and looks at the state.
 
 use lesson::LessonSession;
-use page_state::components::lesson::course::Course;
-use page_state::components::lesson::step::{self, Offer};
+use page_state::components::documents::DocumentAction;
+use page_state::frame::step::{self, Offer};
 use page_state::frame::teaching::Teaching;
 use page_state::frame::transport::primary::Primary;
+use page_state::learn::course::Course;
 use page_state::page::{
     CommandIntent, Effect, LessonIntent, Message, Page, Reply, SteppingIntent, TerminalEffect, update,
 };
 use page_state::stepper::Screen;
-use page_state::view::{DocumentAction, View, ViewAction};
+use page_state::view::{View, ViewAction};
 use protocol::host::{self, Boot};
 use protocol::lesson::{LessonAction, Step};
 use protocol::worker::{self, Cause, ClusterKind, Start};

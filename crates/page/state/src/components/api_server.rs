@@ -2,12 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::ViewKind;
 use protocol::query::Cluster;
-
-use crate::following::command::Followed;
-use crate::session::Session;
-use crate::view::{Subject, View};
 
 /// The process of the first API server. The names of the others start with it.
 pub const FIRST: &str = "kube-apiserver";
@@ -56,58 +51,10 @@ impl SelectedServer {
     }
 }
 
-/// Reports whether the current view draws the followed request, which only one server has received.
-pub fn shows_request(view: &View) -> bool {
-    matches!(
-        (view.view_kind, view.bytes.subject),
-        (ViewKind::Overview, _) | (ViewKind::Bytes, Subject::Request)
-    )
-}
-
-/// Returns the index of the server that received the request on screen, if another one is selected. The selector is
-/// above the request and reads as its heading, so it has to name that server.
-pub fn correction(session: &Session, view: &View) -> Option<usize> {
-    // The path of a request can still arrive after the user has stopped following it.
-    let is_shown = shows_request(view) && session.trace() == Followed::of(session, view).trace;
-    let name = session.path.request.server.as_ref().filter(|_| is_shown)?;
-    let index = session.cluster.apiservers.iter().position(|server| server.process.name == *name)?;
-    (index != view.cluster.api_server).then_some(index)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fixtures;
-    use crate::ptr::Ptr;
-    use protocol::query::{ApiServer, Process};
-
-    #[test]
-    fn the_selector_names_the_server_of_the_request_on_screen() {
-        let server = |name: &str| ApiServer {
-            process: Process { name: name.into(), ..Process::default() },
-            ..ApiServer::default()
-        };
-        let mut path = fixtures::path(&fixtures::GET, None);
-        path.request.server = Some(FIRST.into());
-        let apiservers = vec![server(FIRST), server("kube-apiserver-2")];
-        let cluster = Ptr::new(Cluster { apiservers, ..Cluster::default() });
-        let mut session = Session { cluster, ..Session::default() };
-        (session.following.trace, session.path) = (Some(path.request.trace), Ptr::new(path));
-        let corrected = |session: &Session, kind, subject, selected| {
-            let mut view = View::new("a.yaml", "");
-            (view.view_kind, view.bytes.subject, view.cluster.api_server) = (kind, subject, selected);
-            correction(session, &view)
-        };
-        assert_eq!(corrected(&session, ViewKind::Overview, Subject::Stored, 1), Some(0));
-        assert_eq!(corrected(&session, ViewKind::Overview, Subject::Stored, 0), None);
-        assert_eq!(corrected(&session, ViewKind::Bytes, Subject::Request, 1), Some(0));
-        assert_eq!(corrected(&session, ViewKind::Bytes, Subject::Stored, 1), None);
-        assert_eq!(corrected(&session, ViewKind::Encryption, Subject::Stored, 1), None);
-
-        // The user has chosen the second server, and the path of its request has not arrived yet.
-        session.following.trace = Some(8);
-        assert_eq!(corrected(&session, ViewKind::Overview, Subject::Stored, 1), None);
-    }
+    use protocol::query::ApiServer;
 
     #[test]
     fn only_kubectl_commands_for_another_server_get_a_flag() {

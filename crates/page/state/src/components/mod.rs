@@ -3,7 +3,6 @@
 pub mod api_server;
 pub mod cells;
 pub mod chart;
-pub mod connection;
 pub mod diff;
 pub mod documents;
 pub mod field_footer;
@@ -11,9 +10,7 @@ pub mod files;
 pub mod glossary;
 pub mod hex;
 pub mod icon;
-pub mod lesson;
 pub mod member;
 pub mod motion;
 pub mod notice;
-pub mod snapshot;
 pub mod text;

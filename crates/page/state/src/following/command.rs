@@ -13,10 +13,11 @@ use protocol::query::encryption::Encryption;
 use protocol::query::{Key, Written};
 use protocol::{RunId, TraceId, ViewKind};
 
-use crate::components::api_server::shows_request;
-use crate::session::{Guidance, Session};
-use crate::view::{Subject, View};
-use crate::views::overview::picture::is_start_screen;
+use crate::following::is_start_screen;
+use crate::learn::Guidance;
+use crate::session::Session;
+use crate::view::View;
+use crate::views::bytes::Subject;
 
 /// The command of a view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -37,7 +38,7 @@ impl Followed {
         match view.view_kind {
             ViewKind::Overview | ViewKind::Cache => Followed::newest(session),
             // A read has bytes too.
-            _ if shows_request(view) && session.now.writer.is_none() => Followed::newest(session),
+            _ if view.shows_request() && session.now.writer.is_none() => Followed::newest(session),
             _ => Followed::for_writes(session),
         }
     }

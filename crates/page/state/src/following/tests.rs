@@ -1,14 +1,16 @@
-use protocol::query::{Held, Now};
+use protocol::Mode;
+use protocol::query::{ApiServer, Cluster, Held, Now, Process};
 use protocol::view::Focus;
-use protocol::{Mode, ViewKind};
 use trace::Phase;
 
 use super::Decision::{Dismiss, Follow, Wait};
 use super::*;
+use crate::components::api_server::FIRST;
 use crate::fixtures::{GET, path};
 use crate::ptr::Ptr;
 use crate::scenario::ScenarioAction;
 use crate::stepper::StepperAction;
+use crate::views::bytes::Subject;
 use protocol::scenario::{self, Example, ScenarioId};
 
 const RUNNING: Mode = Mode::RealTime { speed: 1000 };
@@ -203,4 +205,32 @@ fn a_line_is_followed_until_the_user_steps_or_selects_and_the_next_line_again() 
     // A command that sends no request replaces the headline too.
     assert_eq!(of(2, 3, None).decide(touched, first), Decision::FollowCommand(3, None));
     assert_eq!(of(3, 4, None).decide(shown(None), Some(of(2, 3, None))), Decision::FollowCommand(4, None));
+}
+
+#[test]
+fn the_selector_names_the_server_of_the_request_on_screen() {
+    let server = |name: &str| ApiServer {
+        process: Process { name: name.into(), ..Process::default() },
+        ..ApiServer::default()
+    };
+    let mut path = path(&GET, None);
+    path.request.server = Some(FIRST.into());
+    let apiservers = vec![server(FIRST), server("kube-apiserver-2")];
+    let cluster = Ptr::new(Cluster { apiservers, ..Cluster::default() });
+    let mut session = Session { cluster, ..Session::default() };
+    (session.following.trace, session.path) = (Some(path.request.trace), Ptr::new(path));
+    let corrected = |session: &Session, kind, subject, selected| {
+        let mut view = View::new("a.yaml", "");
+        (view.view_kind, view.bytes.subject, view.cluster.api_server) = (kind, subject, selected);
+        server_correction(session, &view)
+    };
+    assert_eq!(corrected(&session, ViewKind::Overview, Subject::Stored, 1), Some(0));
+    assert_eq!(corrected(&session, ViewKind::Overview, Subject::Stored, 0), None);
+    assert_eq!(corrected(&session, ViewKind::Bytes, Subject::Request, 1), Some(0));
+    assert_eq!(corrected(&session, ViewKind::Bytes, Subject::Stored, 1), None);
+    assert_eq!(corrected(&session, ViewKind::Encryption, Subject::Stored, 1), None);
+
+    // The user has chosen the second server, and the path of its request has not arrived yet.
+    session.following.trace = Some(8);
+    assert_eq!(corrected(&session, ViewKind::Overview, Subject::Stored, 1), None);
 }

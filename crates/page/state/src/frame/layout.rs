@@ -4,7 +4,7 @@
 
 use std::ops::RangeInclusive;
 
-use crate::frame::{Frame, NARROW, Tab};
+use crate::view::frame::{Frame, NARROW, Tab};
 
 /// From this window width the type is larger.
 const LARGE: i32 = 1680;

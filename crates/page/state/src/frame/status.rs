@@ -5,7 +5,8 @@ use protocol::Mode;
 use protocol::query::availability::{Capability, Reason, Works};
 use protocol::query::{Cluster, DataSource};
 
-use crate::session::{Guidance, Lifecycle, Session};
+use crate::learn::Guidance;
+use crate::session::{Lifecycle, Session};
 
 /// How long a fault or an election is reported, in virtual nanoseconds.
 const RECENT: u64 = 10_000_000_000;

@@ -4,13 +4,14 @@ use protocol::lesson::Lesson;
 use protocol::worker::ClusterKind;
 
 use super::layout::Mode;
-use crate::components::lesson::step;
+use crate::frame::parts::ViewParts;
+use crate::frame::step;
+use crate::learn::Guidance;
 use crate::ptr::Ptr;
-use crate::session::{Guidance, Session};
+use crate::session::Session;
 use crate::teach::TeachTab;
 use crate::teach::slides::Show;
 use crate::view::View;
-use crate::views::parts::ViewParts;
 
 /// Everything in which the page differs from the playground. The root component computes it, and passes it on.
 pub struct Teaching {
@@ -77,7 +78,7 @@ impl Teaching {
             .filter(|_| session.slides.show.is_none() && !view.cluster.records_steps)?;
         let index = match session.kind {
             ClusterKind::Replay => lesson.steps.len().saturating_sub(1),
-            _ => step::reading(&lesson, view),
+            _ => view.step_being_read(&lesson),
         };
         Some((lesson, index))
     }

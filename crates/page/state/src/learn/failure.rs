@@ -3,7 +3,7 @@
 use protocol::explanation::{Explanation, Failure, Outcome, PhaseReport};
 use trace::Phase;
 
-use crate::session::Guidance;
+use crate::learn::Guidance;
 
 const CONFLICT: &str = "object-has-been-modified";
 const NO_SPACE: &str = "database-space-exceeded";

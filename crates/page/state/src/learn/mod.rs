@@ -1,9 +1,24 @@
-//! Learn: the lessons, the answers and their search.
+//! Learn: the lessons and the learner's progress in them, the answers and their search.
 
+pub mod assignment;
 pub mod catalog;
+pub mod course;
 pub mod failure;
 
 use protocol::scenario::Example;
+
+/// How far a lesson decides what the views offer and explain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Guidance {
+    /// There is no lesson.
+    Free,
+    /// A lesson gives the instructions, so the views make no suggestions of their own.
+    Lesson,
+    /// The same, and the learner is to find the way, so no button does the task.
+    Challenge,
+    /// A challenge in which finding the cause of a fault is the task, so no banner names it.
+    Incident,
+}
 
 /// What Learn shows.
 #[derive(Clone, Debug, PartialEq, Eq)]

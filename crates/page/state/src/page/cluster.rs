@@ -10,12 +10,13 @@ use super::{Effect, FocusTarget, Link, Page};
 use crate::components::notice::{Remedy, Topic};
 use crate::following::{self, ServerRequest};
 use crate::frame::place::Place;
-use crate::frame::{FrameAction, Tab};
+use crate::learn::Guidance;
 use crate::ptr::Ptr;
 use crate::scenario::ScenarioAction;
-use crate::session::{Guidance, SessionAction, Share};
+use crate::session::{SessionAction, Share};
 use crate::stepper::StepperAction;
 use crate::view::ViewAction;
+use crate::view::frame::{FrameAction, Tab};
 use crate::views::raft::faults::Action;
 use crate::views::watch_cache::CacheAction;
 

@@ -5,11 +5,12 @@ use protocol::{Input, Run, TermId, ViewKind};
 
 use super::{Page, TerminalEffect};
 use crate::components::api_server::SelectedServer;
+use crate::components::documents::DocumentAction;
 use crate::components::notice::Topic;
-use crate::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::session::SessionAction;
 use crate::shell::quoted;
-use crate::view::{DocumentAction, ViewAction};
+use crate::view::ViewAction;
+use crate::view::frame::{FrameAction, MAX_TERMINALS, Tab};
 
 /// How long a paused cluster runs for a command, in virtual ns. It exceeds the API server's wait for a revision.
 const RUN_LIMIT: u64 = 8_000_000_000;

@@ -9,9 +9,9 @@ use protocol::worker::{NoticeKind, Request};
 use serde_bytes::ByteBuf;
 
 use super::{Before, Effect, JobPurpose, Link, Page};
-use crate::components::lesson::assignment::{self, Assignment, AssignmentChange, Exercise};
-use crate::components::lesson::course::{self, Course, CourseAction, Summaries, pref};
 use crate::components::notice::Topic;
+use crate::learn::assignment::{self, Assignment, AssignmentChange, Exercise};
+use crate::learn::course::{self, Course, CourseAction, Summaries, pref};
 use crate::learn::{LearnPage, LessonSource, LinkedLesson};
 use crate::ptr::Ptr;
 use crate::session::{Session, SessionAction};

@@ -10,15 +10,14 @@ use protocol::teach::{Job, JobResult};
 use protocol::worker::{ClusterKind, NoticeKind, Request};
 
 use super::{Before, Effect, FocusTarget, JobPurpose, Page, Reply};
-use crate::components::lesson::assignment::built_in;
-use crate::components::lesson::course::split;
 use crate::components::notice::Topic;
+use crate::learn::assignment::built_in;
+use crate::learn::course::split;
 use crate::ptr::Ptr;
 use crate::session::Session;
 use crate::teach::editor::{Draft, Editor, Recorder, Sheet};
 use crate::teach::edits::Part;
 use crate::teach::library::LibraryChange;
-use crate::teach::open_view::OpenView;
 use crate::teach::recording::Recording;
 use crate::teach::{JobError, Replaying, TeachTab, problems};
 use crate::view::{View, ViewAction};
@@ -250,7 +249,7 @@ impl Page {
         }
         if let Recorder::Recording(_, recording) = &self.session.teach.editor.recorder
             && self.view.cluster.records_steps
-            && let stage = OpenView::of(&self.view, &self.session.path)
+            && let stage = self.view.open_view(&self.session.path)
             && stage != recording.stage
         {
             self.record(|recording| recording.stage = stage);

@@ -4,7 +4,8 @@ use protocol::View as Command;
 use protocol::view::Follow;
 
 use super::{Before, Page};
-use crate::view::{DocumentAction, ViewAction};
+use crate::components::documents::DocumentAction;
+use crate::view::ViewAction;
 
 impl Page {
     /// Sends the settings that have changed. They are not in the input log, so a start or a rewind loses them all.

@@ -8,15 +8,16 @@ use protocol::teach::{Job, exercises};
 use protocol::worker::Request;
 
 use super::{Effect, JobPurpose, Page};
+use crate::components::documents::DocumentAction;
 use crate::components::files::rules::{self, OpenError};
 use crate::components::files::upload::{Target, Upload, UploadError};
 use crate::components::files::{Download, FilesAction, Prompt, samples};
-use crate::components::lesson::course::documents;
 use crate::components::notice::Topic;
-use crate::components::snapshot::SnapshotAction;
+use crate::learn::course::documents;
 use crate::ptr::Ptr;
 use crate::query::QueryState;
-use crate::view::{DocumentAction, ViewAction};
+use crate::view::ViewAction;
+use crate::view::snapshot::SnapshotAction;
 use crate::views::bytes::{BytesAction, DecoderAction};
 
 /// Something to do with a file.

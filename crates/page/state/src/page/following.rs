@@ -9,14 +9,16 @@ use protocol::view::Follow;
 use protocol::{Input, Run, RunId, TraceId, ViewKind};
 
 use super::{Before, Page};
-use crate::components::api_server;
+use crate::components::documents::DocumentAction;
 use crate::following::command::Followed;
 use crate::following::{self, Awaited, Candidate, Decision, Shown};
-use crate::session::{Guidance, Lifecycle, Session, SessionAction};
+use crate::learn::Guidance;
+use crate::session::{Lifecycle, Session, SessionAction};
 use crate::stepper::{Position, StepperAction};
-use crate::view::{DocumentAction, KeysAction, View, ViewAction};
+use crate::view::{View, ViewAction};
 use crate::views::changes::ChangesAction;
 use crate::views::encryption::EncryptionAction;
+use crate::views::keys::KeysAction;
 use crate::views::keys::list::KeyListAction;
 use crate::views::raft::{RaftAction, Selected};
 use crate::views::watch_cache::{CacheAction, user_write};
@@ -52,7 +54,7 @@ fn file(session: &Session) -> Option<(RunId, &String, bool)> {
 
 /// Reports whether [`Session::path`] is that of the last write, for Bytes, although a later request is followed.
 fn has_earlier_path(session: &Session, view: &View) -> bool {
-    api_server::shows_request(view) && !Followed::of(session, view).is_on_overview
+    view.shows_request() && !Followed::of(session, view).is_on_overview
 }
 
 impl Page {
@@ -80,7 +82,7 @@ impl Page {
         if !(old.at_breakpoint() && old.progress.event == session.progress.event) {
             self.show_breakpoint(&session);
         }
-        if let Some(index) = api_server::correction(&session, &view) {
+        if let Some(index) = following::server_correction(&session, &view) {
             self.change_view(ViewAction::ApiServer(index));
         }
         // After a rewind, the request that "Step commands" has caught is that of an earlier command.

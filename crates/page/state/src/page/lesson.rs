@@ -14,16 +14,17 @@ use protocol::{Input, Run, ViewKind};
 
 use super::commands::Pace;
 use super::{Before, Page};
-use crate::components::lesson::course::Next;
-use crate::components::lesson::step::{self, Offer, Replay};
+use crate::frame::step::{self, Offer, Replay};
 use crate::frame::teaching::Teaching;
-use crate::frame::{FrameAction, Tab};
 use crate::highlight::HighlightAction;
+use crate::learn::course::Next;
 use crate::ptr::Ptr;
 use crate::session::{Session, SessionAction};
 use crate::stepper::{Position, StepperAction};
-use crate::view::{KeysAction, View, ViewAction};
+use crate::view::frame::{FrameAction, Tab};
+use crate::view::{View, ViewAction};
 use crate::views::changes::ChangesAction;
+use crate::views::keys::KeysAction;
 use crate::views::sizing::SizingAction;
 
 /// The speed while the learner waits for an action to be met, in thousandths of real time.

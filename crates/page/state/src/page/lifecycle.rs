@@ -6,11 +6,13 @@ use protocol::worker::{Cause, ClusterKind, Sharing};
 use protocol::{Run, ViewKind};
 
 use super::{Effect, Page};
-use crate::frame::{FrameAction, Tab};
+use crate::components::documents::DocumentAction;
 use crate::session::SessionAction;
 use crate::share;
 use crate::stepper::StepperAction;
-use crate::view::{DocumentAction, KeysAction, ViewAction};
+use crate::view::ViewAction;
+use crate::view::frame::{FrameAction, Tab};
+use crate::views::keys::KeysAction;
 
 impl Page {
     /// Handles a response that the session has just applied.

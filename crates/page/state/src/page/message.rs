@@ -10,17 +10,17 @@ use super::{
     LessonUse, Page, SlideIntent, SteppingIntent, TypedLine,
 };
 use crate::components::files::FilesAction;
-use crate::components::lesson::course::CourseAction;
-use crate::components::snapshot::SnapshotAction;
 use crate::highlight::HighlightAction;
 use crate::learn::LinkedLesson;
 use crate::learn::catalog::Catalog;
+use crate::learn::course::CourseAction;
 use crate::ptr::Ptr;
 use crate::session::SessionAction;
 use crate::stepper::StepperAction;
 use crate::teach::editor::Draft;
 use crate::teach::{JobError, results};
 use crate::view::ViewAction;
+use crate::view::snapshot::SnapshotAction;
 use crate::views::changes::ChangesAction;
 
 /// Declares [`Message`], with a conversion from the type of each variant.

@@ -9,15 +9,14 @@ use protocol::{Run, ViewKind};
 
 use super::lesson::Opening;
 use super::{Before, Effect, JobPurpose, LessonUse, Page};
-use crate::components::lesson::step;
 use crate::components::notice::Topic;
-use crate::frame::FrameAction;
 use crate::learn::{LessonSource, LinkedLesson};
 use crate::ptr::Ptr;
 use crate::session::{Session, SessionAction};
 use crate::stepper::Position;
 use crate::teach::slides::{Motion, Origin, Show, SlideAction};
 use crate::teach::{JobError, TeachTab, problems};
+use crate::view::frame::FrameAction;
 use crate::view::{ClusterView, View, ViewAction};
 
 /// Something to do with a presentation.
@@ -158,7 +157,7 @@ impl Page {
                 .lesson
                 .as_ref()
                 .filter(|_| view.frame.presenting && session.kind == ClusterKind::Lesson)?;
-            let origin = Origin::Lesson(lesson.about.id.clone(), step::reading(lesson, view));
+            let origin = Origin::Lesson(lesson.about.id.clone(), view.step_being_read(lesson));
             Some((session.course.running_text(&lesson.about.id)?, origin))
         }
         let (session, is_on) = (self.session.clone(), self.view.frame.presenting);

@@ -7,14 +7,15 @@ use protocol::{Input, Run, TermId, TraceId, ViewKind};
 use trace::{Phase, Stage};
 
 use super::{Before, Effect, FocusTarget, Page};
-use crate::frame::FrameAction;
 use crate::frame::transport::primary::Primary;
 use crate::frame::transport::{self, NextObject};
 use crate::scenario::ScenarioAction;
 use crate::session::SessionAction;
 use crate::stepper::{Position, StepperAction};
-use crate::view::{KeysAction, ViewAction};
+use crate::view::ViewAction;
+use crate::view::frame::FrameAction;
 use crate::views::changes::ChangesAction;
+use crate::views::keys::KeysAction;
 use crate::views::raft::RaftAction;
 
 /// A move through a request, the writes of Changes, Raft's messages or time.

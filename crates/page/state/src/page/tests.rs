@@ -15,7 +15,7 @@ use trace::Phase;
 
 use super::Effect::{CatchUp, DiscardText};
 use super::*;
-use crate::components::documents::Documents;
+use crate::components::documents::{DocumentAction, Documents};
 use crate::components::notice::Topic;
 use crate::fixtures;
 use crate::learn::catalog::{Answer, Catalog};
@@ -24,7 +24,8 @@ use crate::ptr::Ptr;
 use crate::session::{Lifecycle, Response};
 use crate::stepper::Position;
 use crate::teach::TeachTab;
-use crate::view::{DocumentAction, KeysAction, Panel};
+use crate::view::Panel;
+use crate::views::keys::KeysAction;
 
 const GO: Effect = Effect::Send(Command::Run(Run::Go { speed: 1000 }));
 

@@ -6,11 +6,11 @@ use protocol::worker::{Cause, Message, NoticeKind, Response, SnapshotMessage};
 
 use super::{Before, Effect, LessonUse, Link, Page, TerminalEffect};
 use crate::components::notice::Topic;
-use crate::components::snapshot::{SnapshotAction, Status, Work};
 use crate::query::Origin;
 use crate::session::{self, SessionAction};
 use crate::teach::recording::Recording;
 use crate::view::ViewAction;
+use crate::view::snapshot::{SnapshotAction, Status, Work};
 
 impl Page {
     pub(super) fn receive(&mut self, message: Message) {

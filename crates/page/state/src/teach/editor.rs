@@ -1,13 +1,11 @@
 //! The state of the exercise editor, apart from its stored drafts.
 
 use protocol::teach::Block;
-use protocol::worker::ClusterKind;
 
 use super::edits::Part;
 use super::problems::Report;
 use super::recording::Recording;
 use crate::ptr::Ptr;
-use crate::session::Session;
 
 /// The open draft.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -88,21 +86,17 @@ impl Editor {
         self.requested.as_ref().is_some_and(|(of, _)| (&of.key, &of.initial) == (&draft.key, &draft.initial))
     }
 
+    /// Reports whether the cluster with this number has started since the preview of the draft's present initial state
+    /// was requested.
+    pub(crate) fn is_previewed_by(&self, cluster_number: u32) -> bool {
+        let has_started = self.requested.as_ref().is_some_and(|(_, replaced)| cluster_number > *replaced);
+        has_started && self.valid_draft().is_none_or(|draft| self.is_requested(draft))
+    }
+
     /// Replaces or cancels the request for a preview, and returns its number.
     pub(crate) fn request_preview(&mut self, request: Option<(Draft, u32)>) -> u32 {
         (self.requested, self.sent) = (request, None);
         self.preview_number += 1;
         self.preview_number
-    }
-}
-
-impl Session {
-    /// Reports whether the cluster is the preview of the draft's present initial state.
-    pub fn runs_preview(&self) -> bool {
-        let editor = &self.teach.editor;
-        let has_started =
-            editor.requested.as_ref().is_some_and(|(_, replaced)| self.cluster_number > *replaced);
-        let is_current = editor.valid_draft().is_none_or(|draft| editor.is_requested(draft));
-        self.kind == ClusterKind::Preview && has_started && self.lesson.is_some() && is_current
     }
 }

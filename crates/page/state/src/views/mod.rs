@@ -6,7 +6,6 @@ pub mod encryption;
 pub mod keys;
 pub mod metrics;
 pub mod overview;
-pub mod parts;
 pub mod presentation;
 pub mod raft;
 pub mod sizing;

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::super::token::content;
 use super::followed::Followed;
 use super::parts::{Part, parts};
-use crate::state::components::connection::watch_delay;
+use crate::state::frame::connection::watch_delay;
 use crate::state::page::SteppingIntent;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;

@@ -3,16 +3,13 @@
 use std::any::Any;
 
 use i18n::{Msg, msg};
-use protocol::ViewKind;
 use serde::Deserialize;
 use serde_bytes::ByteBuf;
 
 use crate::components::files::handler::Handler;
 use crate::components::files::key_material::contains_keys;
 use crate::components::files::rules::MAX_MIB;
-use crate::components::snapshot::Status;
 use crate::ptr::Ptr;
-use crate::view::{Subject, View};
 
 /// The browser's `File`, which only an effect can read.
 pub type BrowserFile = Ptr<Box<dyn Any>>;
@@ -72,19 +69,6 @@ pub enum Target {
 }
 
 impl Target {
-    /// Returns the target of the main area, if the view has one. It covers the whole view, so that a file which
-    /// narrowly misses the decoder or the Decrypt box is not saved.
-    pub fn of_view(view: &View) -> Option<Target> {
-        if view.shown_file().is_some() || matches!(view.cluster.snapshot.status, Status::Reading { .. }) {
-            return Some(Target::SnapshotConfig);
-        }
-        match view.view_kind {
-            ViewKind::Storage => Some(Target::Snapshot),
-            ViewKind::Bytes if view.bytes.subject == Subject::Pasted => Some(Target::DecoderValue),
-            _ => None,
-        }
-    }
-
     /// Returns the target of a file that starts with `head`. Every control passes a bbolt file to the snapshot viewer.
     /// The same goes for gzip and zip, except in the decoder, because a stored value can be either.
     pub fn for_contents(self, head: &[u8]) -> Target {
@@ -168,18 +152,5 @@ mod tests {
             assert!(target.needs_warning(key) && !target.needs_warning(b"kind: Pod"), "{target:?}");
         }
         assert!(!Target::SnapshotConfig.needs_warning(key) && !Target::DecoderConfig.needs_warning(key));
-    }
-
-    #[test]
-    fn the_decoder_and_the_snapshot_viewer_take_drops_on_the_whole_view() {
-        let mut view = View::new("~/a.yaml", "");
-        view.view_kind = ViewKind::Bytes;
-        assert_eq!(Target::of_view(&view), None);
-        view.bytes.subject = Subject::Pasted;
-        assert_eq!(Target::of_view(&view), Some(Target::DecoderValue));
-        view.view_kind = ViewKind::Storage;
-        assert_eq!(Target::of_view(&view), Some(Target::Snapshot));
-        view.cluster.snapshot.status = Status::Reading { name: "backup.db".into(), percent: 0 };
-        assert_eq!(Target::of_view(&view), Some(Target::SnapshotConfig));
     }
 }

@@ -9,10 +9,10 @@ use protocol::query::{Steps, Stride};
 use protocol::{TermId, TraceId, ViewKind};
 use trace::{Phase, Stage};
 
+use crate::following::is_start_screen;
 use crate::session::Session;
 use crate::stepper::{Position, Screen};
 use crate::view::View;
-use crate::views::overview::picture::is_start_screen;
 
 /// The selectable speeds of virtual time, in thousandths of real time, with their labels.
 pub const SPEEDS: [(u32, &str); 6] =

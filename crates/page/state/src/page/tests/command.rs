@@ -6,10 +6,9 @@ use protocol::query::{Key, KeyRow, Path, Request, Writer, Written};
 
 use super::*;
 use crate::following::command::{Instead, Named};
-use crate::frame::{FrameAction, Tab};
 use crate::inspected;
-use crate::view::Subject;
-use crate::views::bytes::BytesAction;
+use crate::view::frame::{FrameAction, Tab};
+use crate::views::bytes::{BytesAction, Subject};
 use crate::views::changes::ChangesAction;
 use ViewKind::{Bytes, Cache, Encryption, Keys, Overview, Raft};
 

@@ -2,13 +2,9 @@
 
 use i18n::{Msg, T, msg, say};
 use predict::network::{Network, Outlook};
-use protocol::ViewKind;
 use protocol::lesson::OverviewTab;
 use protocol::query::picture::{FieldValue, Picture};
 use protocol::query::{Member, RaftRole};
-
-use crate::session::Session;
-use crate::view::View;
 
 /// The picture that a lesson has chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,15 +17,6 @@ pub struct PictureSelection {
     pub field: String,
     /// The resource whose watch cache is listed beside the keys, or nothing.
     pub cache: String,
-}
-
-/// Reports whether Overview is the start screen: no request or command is followed, and no lesson runs.
-pub fn is_start_screen(session: &Session, view: &View) -> bool {
-    view.view_kind == ViewKind::Overview
-        && session.guidance() == crate::session::Guidance::Free
-        && session.following.trace.is_none()
-        && session.path.steps.passed.is_empty()
-        && session.shown_command().is_none()
 }
 
 /// Says what a member has. Only one that is in contact with a working leader is known to have everything.

@@ -18,8 +18,8 @@ use protocol::lesson::{
 use protocol::worker::ClusterKind;
 use protocol::{Input, ViewKind};
 
-use crate::components::lesson::step;
-use crate::session::{Guidance, Session};
+use crate::learn::Guidance;
+use crate::session::Session;
 use crate::teach::slides::Show;
 use crate::view::View;
 
@@ -122,7 +122,7 @@ impl ViewParts {
     pub fn of_lesson(session: &Session, view: &View) -> Option<ViewParts> {
         let has_panel = session.slides.show.is_none() && !view.cluster.is_recording;
         let lesson = session.lesson.as_ref().filter(|_| has_panel && session.kind != ClusterKind::Replay)?;
-        let step = lesson.steps.get(step::reading(lesson, view))?;
+        let step = lesson.steps.get(view.step_being_read(lesson))?;
         let is_essential = lesson.about.is_essential;
         // The essentials have the detail once there is something to select.
         let finds = step.actions.iter().any(|action| matches!(action.kind, ActionKind::Find(_)));

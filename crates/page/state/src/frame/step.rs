@@ -7,24 +7,14 @@ use protocol::lesson::{
 use protocol::teach::FirstTry;
 use protocol::{Input, TermId, ViewKind};
 
-use crate::frame::{LessonNeeds, NARROW, Tab, transport};
+use crate::frame::transport;
 use crate::session::Session;
 use crate::view::View;
+use crate::view::frame::{LessonNeeds, NARROW, Tab};
 use crate::views::sizing::{Interruption, Status};
 
 /// The height of a window that has room for a phase's summary and the terminal, in px.
 const SUMMARY_AND_TERMINAL: i32 = 860;
-
-/// Returns the index of the step being read. One past the last step is the recap.
-pub fn reading(lesson: &Lesson, view: &View) -> usize {
-    let last = lesson.steps.len().saturating_sub(1);
-    match &view.lesson_step {
-        Some((id, index)) if *id == lesson.about.id => {
-            (*index).min(last + usize::from(lesson.done || lesson.recap.is_some()))
-        }
-        _ => last,
-    }
-}
 
 /// Reports whether the step with this index is the one that the engine is at.
 pub fn is_current(lesson: &Lesson, index: usize) -> bool {
@@ -89,7 +79,7 @@ pub fn typed_terminal(step: &Step) -> Option<TermId> {
 
 /// Reports whether the page can hide the controls that the step being read does not use. A recap shows them all.
 pub fn is_focused(lesson: &Lesson, view: &View) -> bool {
-    let is_step = reading(lesson, view) < lesson.steps.len();
+    let is_step = view.step_being_read(lesson) < lesson.steps.len();
     lesson.about.is_essential && is_step && view.shows_view() && !view.frame.presenting
 }
 

@@ -1,14 +1,17 @@
 //! Connects a lesson to the views: what a step opens, and what the learner has selected.
 
 use protocol::ViewKind;
-use protocol::lesson::{KeysTab, Selection, SelectionKind, StorageTab, ViewSelection, ViewTab};
+use protocol::lesson::{
+    BytesTab, KeysTab, Lesson, Selection, SelectionKind, StorageTab, ViewSelection, ViewTab, tabs,
+};
 use protocol::query::Path;
 use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
 
 use crate::components::files::rules::abbreviate;
-use crate::frame::{FrameAction, Tab};
 use crate::stepper::{Position, Screen, StepperAction};
+use crate::teach::open_view::OpenView;
+use crate::view::frame::{FrameAction, Tab};
 use crate::view::{View, ViewAction};
 use crate::views::bytes::{BytesAction, Subject};
 use crate::views::changes::ChangesAction;
@@ -31,6 +34,17 @@ pub enum Pick {
 }
 
 impl View {
+    /// Returns the index of the step being read. One past the last step is the recap.
+    pub fn step_being_read(&self, lesson: &Lesson) -> usize {
+        let last = lesson.steps.len().saturating_sub(1);
+        match &self.lesson_step {
+            Some((id, index)) if *id == lesson.about.id => {
+                (*index).min(last + usize::from(lesson.done || lesson.recap.is_some()))
+            }
+            _ => last,
+        }
+    }
+
     /// Returns the item of this kind that the user has selected, and could confirm as an answer. `field` is the field
     /// that was selected last.
     pub fn selected(&self, kind: SelectionKind, path: &Path, field: Option<&str>) -> Option<Selection> {
@@ -76,6 +90,41 @@ impl View {
             ViewAction::Byte(offset) => Selection::Bytes { from: *offset, to: *offset },
             _ => return None,
         }))
+    }
+
+    /// Describes what is open, for a recorded step. `path` is that of the followed request.
+    pub fn open_view(&self, path: &Path) -> OpenView {
+        let (kind, cluster) = (self.view_kind, &self.cluster);
+        let tab = match (kind, cluster.cache.panel) {
+            (ViewKind::Keys, _) if self.presentation().table => Some(ViewTab::Keys(KeysTab::Table)),
+            (ViewKind::Keys, _) => Some(ViewTab::Keys(KeysTab::Diagram)),
+            (ViewKind::Bytes, _) if self.bytes.is_hex() => Some(ViewTab::Bytes(BytesTab::Hex)),
+            (ViewKind::Bytes, _) => Some(ViewTab::Bytes(BytesTab::Explained)),
+            (ViewKind::Raft, _) => Some(ViewTab::Raft(cluster.raft.tab)),
+            (ViewKind::Cache, CachePanel::Tab(tab)) => Some(ViewTab::Cache(tab)),
+            (ViewKind::Encryption, _) => Some(ViewTab::Encryption(cluster.encryption.tab)),
+            (ViewKind::Storage, _) => Some(ViewTab::Storage(cluster.storage.tab)),
+            (ViewKind::Metrics, _) => Some(ViewTab::Metrics(cluster.metrics.tab())),
+            (ViewKind::Sizing, _) => Some(ViewTab::Sizing(self.sizing.tab)),
+            (ViewKind::Overview | ViewKind::Changes | ViewKind::Cache, _) => None,
+        };
+        // A key that the page has selected by itself is selected again in the presentation.
+        let shows_key =
+            kind == ViewKind::Keys || kind == ViewKind::Bytes && self.bytes.subject == Subject::Stored;
+        let key = cluster.keys.key.as_ref().filter(|_| shows_key && !cluster.keys.follows_writes);
+        let phase = match self.stepper.cursor(path).screen {
+            Screen::Phase(phase) if kind == ViewKind::Overview && !self.stepper.is_at_opening() => {
+                Some(phase.id())
+            }
+            _ => None,
+        };
+        OpenView {
+            view: kind,
+            tab: tabs(kind).iter().find(|(_, each)| Some(*each) == tab).map(|(name, _)| *name),
+            key: key.map(|key| String::from_utf8_lossy(key).into_owned()),
+            cache: (kind == ViewKind::Cache).then(|| cluster.cache.resource.clone()),
+            phase,
+        }
     }
 
     /// Opens the view of a step or an action.

@@ -5,7 +5,7 @@ use protocol::lesson::LessonSummary;
 use protocol::teach::{exercise_id, exercises, followed_lesson, is_essential};
 pub use protocol::worker::{LessonProgress, RunningLesson};
 
-use crate::components::lesson::assignment::{self, Assignment, Exercise};
+use crate::learn::assignment::{self, Assignment, Exercise};
 use crate::learn::catalog::Catalog;
 use crate::ptr::Ptr;
 
@@ -299,7 +299,7 @@ impl Course {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::components::lesson::assignment::tests::of;
+    use crate::learn::assignment::tests::of;
 
     #[test]
     fn the_course_continues_at_the_furthest_lesson() {

@@ -8,7 +8,8 @@ use protocol::backup::{Baseline, ExportReport};
 use protocol::lesson::StorageTab;
 use protocol::snapshot::{Checksum, FileInfo, Marks, Refusal};
 
-use crate::view::{Subject, View};
+use crate::view::View;
+use crate::views::bytes::Subject;
 use crate::views::keys::KeySelection;
 use crate::views::storage::StorageSelection;
 
