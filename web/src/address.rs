@@ -11,7 +11,7 @@ use crate::host;
 use crate::state::components::documents::DocumentAction;
 use crate::state::components::files::samples;
 use crate::state::learn::{Launch, LearnPage, LessonSource, LinkedLesson};
-use crate::state::stepper::{Position, StepperAction};
+use crate::state::stepper::{StepperAction, StepperPosition};
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, View, ViewAction};
 use crate::state::views::bytes::Subject;
@@ -101,7 +101,7 @@ pub fn read(view: View) -> View {
     v.launch = launch();
     v.glossary_term = host::param("word");
     if let Some(stage) = host::param("stage").and_then(|id| Stage::from_id(&id)) {
-        v.stepper.apply(StepperAction::Go(None, Position::Stage(stage)));
+        v.stepper.apply(StepperAction::Go(None, StepperPosition::Stage(stage)));
     }
     v
 }

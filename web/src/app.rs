@@ -28,7 +28,7 @@ use crate::keys::Keys;
 use crate::learn::Learn;
 use crate::learn::scenario::ScenarioBar;
 use crate::state::components::api_server::SelectedServer;
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::frame::layout::{self, Layout, Mode};
 use crate::state::frame::place::Place;
 use crate::state::frame::teaching::Teaching;
@@ -153,8 +153,8 @@ fn frame(props: &Props) -> Html {
                 <div
                     {class}
                     style={layout.style()}
-                    data-drop={upload::hint(&ui, &Target::Editor)}
-                    ondrop={upload::on_drop(&ui, Target::Editor)}
+                    data-drop={upload::hint(&ui, &UploadTarget::Editor)}
+                    ondrop={upload::on_drop(&ui, UploadTarget::Editor)}
                     data-selects={view.frame.lesson.needs.selects.map(|kind| kind.name())}
                     data-live={live}
                     data-now={session.progress.now.to_string()}

@@ -22,7 +22,7 @@ use crate::state::learn::LearnPage;
 use crate::state::page::{SlideIntent, SteppingIntent};
 use crate::state::ptr::Ptr;
 use crate::state::session::Session;
-use crate::state::stepper::{Position, StepperAction};
+use crate::state::stepper::{StepperAction, StepperPosition};
 use crate::state::view::frame::{FrameAction, Tab};
 use crate::state::view::{Panel, View, ViewAction};
 use crate::state::views::keys::KeysAction;
@@ -169,7 +169,7 @@ impl Keys {
         } else if self.chosen().is_some() {
             self.ui.dispatch(HighlightAction::Pin(None));
         } else if self.view.stepper.stage_selected(&self.session.path) {
-            self.ui.stepper(StepperAction::Go(self.session.trace(), Position::Latest));
+            self.ui.stepper(StepperAction::Go(self.session.trace(), StepperPosition::Latest));
         } else if self.session.is_rewound() {
             self.ui.dispatch(SteppingIntent::Last);
         } else if stored && (self.view.cluster.keys.at.is_some() || self.view.cluster.keys.revision.is_some())

@@ -11,7 +11,7 @@ use crate::state::components::member::{MemberLook, MemberState};
 use crate::state::page::ClusterIntent;
 use crate::state::ptr::Ptr;
 use crate::state::views::raft::consequences;
-use crate::state::views::raft::faults::Action;
+use crate::state::views::raft::faults::MemberAction;
 use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
@@ -68,7 +68,7 @@ fn faults(
     ui: &Ui,
     network: Network,
     m: &Member,
-    pointed: &UseStateHandle<Option<Action>>,
+    pointed: &UseStateHandle<Option<MemberAction>>,
     close: &Callback<()>,
 ) -> Html {
     let (t, faults) = (ui.t, Faults { ui, network, member: m, pointed });
@@ -85,7 +85,7 @@ fn faults(
             if let Some(obstacle) = consequences::obstacle(t, network.cluster, m, !ui.parts.headline) {
                 <p class="err">{ obstacle }</p>
             }
-            { faults.buttons(&Action::available(network, m), "", close) }
+            { faults.buttons(&MemberAction::available(network, m), "", close) }
             { faults.previews(None) }
         </>
     }
@@ -97,13 +97,13 @@ pub struct Faults<'a> {
     pub network: Network<'a>,
     pub member: &'a Member,
     /// The one that was last under the pointer, or had the focus.
-    pub pointed: &'a UseStateHandle<Option<Action>>,
+    pub pointed: &'a UseStateHandle<Option<MemberAction>>,
 }
 
 impl Faults<'_> {
     /// Renders a button for each of `actions`, which also calls `pressed`.
-    pub fn buttons(&self, actions: &[Action], class: &'static str, pressed: &Callback<()>) -> Html {
-        let button = |&action: &Action| {
+    pub fn buttons(&self, actions: &[MemberAction], class: &'static str, pressed: &Callback<()>) -> Html {
+        let button = |&action: &MemberAction| {
             let (hover, focus) = (self.pointed.setter(), self.pointed.setter());
             let (session, name, pressed) =
                 (self.ui.dispatcher.clone(), self.member.name.clone(), pressed.clone());
@@ -130,10 +130,10 @@ impl Faults<'_> {
     }
 
     /// Renders the previews, of which that of the pointed fault is visible, or else that of `default`.
-    pub fn previews(&self, default: Option<Action>) -> Html {
-        let actions = Action::available(self.network, self.member);
+    pub fn previews(&self, default: Option<MemberAction>) -> Html {
+        let actions = MemberAction::available(self.network, self.member);
         let current = self.pointed.filter(|action| actions.contains(action)).or(default);
-        let preview = |&action: &Action| {
+        let preview = |&action: &MemberAction| {
             let (condition, consequence) =
                 consequences::of_action(self.ui.t, self.network, self.member, action);
             html! {

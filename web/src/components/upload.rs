@@ -1,4 +1,4 @@
-//! Passes a dropped or chosen file to the page, with its [`Target`].
+//! Passes a dropped or chosen file to the page, with its [`UploadTarget`].
 //!
 //! An element accepts drops if it has both `data-drop={hint(..)}` and `ondrop={on_drop(..)}`. The innermost one wins.
 
@@ -6,24 +6,24 @@ use i18n::msg;
 use yew::{Callback, DragEvent};
 
 use crate::host::files;
-use crate::state::components::files::upload::{Target, Upload};
+use crate::state::components::files::upload::{Upload, UploadTarget};
 use crate::state::page::FileIntent;
 use crate::state::ptr::Ptr;
 use crate::ui::Ui;
 
-fn receiver(ui: &Ui, target: &Target) -> impl FnOnce(Upload) + use<> {
+fn receiver(ui: &Ui, target: &UploadTarget) -> impl FnOnce(Upload) + use<> {
     let (ui, target) = (ui.clone(), target.clone());
     move |upload| ui.dispatch(FileIntent::Upload(target, Ptr::new(upload)))
 }
 
 /// Returns a handler that shows the file chooser for `target`.
-pub fn on_click<E>(ui: &Ui, target: Target) -> Callback<E> {
+pub fn on_click<E>(ui: &Ui, target: UploadTarget) -> Callback<E> {
     let ui = ui.clone();
     Callback::from(move |_| files::choose(target.limit_mib() << 20, receiver(&ui, &target)))
 }
 
 /// Returns a handler that delivers a dropped file to `target`.
-pub fn on_drop(ui: &Ui, target: Target) -> Callback<DragEvent> {
+pub fn on_drop(ui: &Ui, target: UploadTarget) -> Callback<DragEvent> {
     let ui = ui.clone();
     Callback::from(move |event: DragEvent| {
         files::read_drop(&event, target.limit_mib() << 20, receiver(&ui, &target))
@@ -31,9 +31,9 @@ pub fn on_drop(ui: &Ui, target: Target) -> Callback<DragEvent> {
 }
 
 /// Returns the text that says where a file will go. It covers snapshots, as the contents are unknown until the drop.
-pub fn hint(ui: &Ui, target: &Target) -> String {
+pub fn hint(ui: &Ui, target: &UploadTarget) -> String {
     match target {
-        Target::Snapshot => ui.t.s(target.hint()).into(),
+        UploadTarget::Snapshot => ui.t.s(target.hint()).into(),
         _ => format!("{}\n{}", ui.t.s(target.hint()), ui.t.s(msg::DROP_ANY_SNAPSHOT)),
     }
 }

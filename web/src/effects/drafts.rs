@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::storage::{pref, set_pref};
 use crate::host;
-pub use crate::state::teach::drafts::Action;
+pub use crate::state::teach::drafts::DraftsAction;
 use crate::state::teach::drafts::{self, Draft, Store};
 
 const KEY: &str = "teach.drafts";
@@ -45,10 +45,10 @@ impl std::ops::Deref for Drafts {
 }
 
 impl Reducible for Drafts {
-    type Action = Action;
+    type Action = DraftsAction;
 
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        let (mut drafts, is_own) = (self.0.clone(), !matches!(action, Action::Refresh));
+    fn reduce(self: Rc<Self>, action: DraftsAction) -> Rc<Self> {
+        let (mut drafts, is_own) = (self.0.clone(), !matches!(action, DraftsAction::Refresh));
         drafts.apply(action, &mut LocalStorage);
         if is_own {
             set_pref(OPEN_KEY, drafts.current().map_or("", |draft| &draft.key));
@@ -63,7 +63,7 @@ pub fn use_drafts() -> UseReducerHandle<Drafts> {
     let load = || drafts::Drafts::load(&LocalStorage, &pref(OPEN_KEY).unwrap_or_default());
     let drafts = use_reducer_eq(|| Drafts(load()));
     let dispatcher = drafts.dispatcher();
-    let refresh = move |_: &Event| dispatcher.dispatch(Action::Refresh);
+    let refresh = move |_: &Event| dispatcher.dispatch(DraftsAction::Refresh);
     use_memo((), |()| EventListener::new(&gloo::utils::window(), "storage", refresh));
     drafts
 }

@@ -9,7 +9,7 @@ use crate::state::components::documents::DocumentAction;
 use crate::state::components::notice::Topic;
 use crate::state::frame::connection;
 use crate::state::learn::course::{Course, CourseAction};
-use crate::state::page::{Effect, FocusTarget, Link, Page, Reply};
+use crate::state::page::{Effect, EffectResult, FocusTarget, LinkTarget, Page};
 use crate::state::ptr::Ptr;
 use crate::state::session::{SessionAction, Share};
 use crate::state::teach::results;
@@ -73,20 +73,20 @@ pub fn perform(page: &Dispatcher, effect: Effect) {
         Effect::Snapshot(Some(request)) => snapshot::request(&request),
         Effect::Snapshot(None) => snapshot::close(),
         Effect::Jobs(all, purpose) => {
-            jobs::run(&all, move |outcomes| page.dispatch(Reply::Jobs(outcomes, purpose)))
+            jobs::run(&all, move |outcomes| page.dispatch(EffectResult::Jobs(outcomes, purpose)))
         }
         Effect::Terminals(effect) => terminals::perform(&page, effect),
-        Effect::After(ms, reply) => _ = host::timeout(ms, move || page.dispatch(reply)).forget(),
+        Effect::After(ms, result) => _ = host::timeout(ms, move || page.dispatch(result)).forget(),
         Effect::Catalog(lang) => {
-            host::learn::load_catalog(lang, move |all| page.dispatch(Reply::Catalog(Ptr::new(all))))
+            host::learn::load_catalog(lang, move |all| page.dispatch(EffectResult::Catalog(Ptr::new(all))))
         }
         Effect::Lessons(purpose) => host::then(lessons(), move |list| {
             let files = Array::from(&list).iter().filter_map(|text| text.as_string()).collect();
-            page.dispatch(Reply::Lessons(files, purpose))
+            page.dispatch(EffectResult::Lessons(files, purpose))
         }),
-        Effect::Unpack(packed, link) => {
-            host::then(unpack(&packed), move |text| page.dispatch(Reply::Unpacked(text.as_string(), link)))
-        }
+        Effect::Unpack(packed, link) => host::then(unpack(&packed), move |text| {
+            page.dispatch(EffectResult::Unpacked(text.as_string(), link))
+        }),
         Effect::Assignments(change) => {
             let (all, is_unstored) = storage::assignments(change);
             page.dispatch(SessionAction::Course(CourseAction::Assign(all)));
@@ -96,9 +96,11 @@ pub fn perform(page: &Dispatcher, effect: Effect) {
         }
         Effect::Library(change) => {
             let (all, is_stored) = storage::library(change);
-            page.dispatch(Reply::Library(all, is_stored));
+            page.dispatch(EffectResult::Library(all, is_stored));
         }
-        Effect::LoadClass => host::files::load_class(move |files| page.dispatch(results::Action::Add(files))),
+        Effect::LoadClass => {
+            host::files::load_class(move |files| page.dispatch(results::ResultsAction::Add(files)))
+        }
         Effect::ClearClass => clear_class(),
         Effect::Store(name, value) => _ = storage::set_pref(name, &value),
         Effect::PersistStorage => storage::persist(),
@@ -115,12 +117,12 @@ pub fn perform(page: &Dispatcher, effect: Effect) {
             }
         }),
         Effect::ReserveCopy => host::reserve_copy(),
-        Effect::Copy(Link::Cluster(payload)) => copy(page, link_to(&payload)),
-        Effect::Copy(Link::Lesson(id)) => copy(page, format!("{}#lesson={id}", host::place())),
-        Effect::Copy(Link::Exercise(text)) => host::then(host::pack(&text), move |packed| {
+        Effect::Copy(LinkTarget::Cluster(payload)) => copy(page, link_to(&payload)),
+        Effect::Copy(LinkTarget::Lesson(id)) => copy(page, format!("{}#lesson={id}", host::place())),
+        Effect::Copy(LinkTarget::Exercise(text)) => host::then(host::pack(&text), move |packed| {
             copy(page, format!("{}#pack={}", host::place(), packed.as_string().unwrap_or_default()))
         }),
-        Effect::Copy(Link::Url(url)) => copy(page, url),
+        Effect::Copy(LinkTarget::Url(url)) => copy(page, url),
         Effect::Focus(FocusTarget::View) => _ = dom::focus("#region-main"),
         Effect::Focus(FocusTarget::Primary) => dom::focus_primary(),
         Effect::Focus(FocusTarget::NextPrimary) => _ = host::timeout(0, dom::focus_primary).forget(),

@@ -38,10 +38,10 @@ pub fn set_context(context: QueryContext) {
 }
 
 /// Delivers a result. Yew renders everything that is delivered in one task together.
-pub(super) fn deliver(origin: Origin, id: SubscriptionId, result: QueryResult) {
+pub(super) fn deliver(origin: QueryOrigin, id: SubscriptionId, result: QueryResult) {
     REGISTRY.with_borrow_mut(|registry| registry.receive(origin, id, result));
     // The file's next query may be waiting for this one.
-    if origin == Origin::File {
+    if origin == QueryOrigin::File {
         flush();
     }
 }

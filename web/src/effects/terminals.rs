@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::*;
 use super::storage::{pref, set_pref};
 use super::worker;
 use crate::host::Term;
-use crate::state::page::{CommandIntent, Reply, TerminalEffect, TypedLine};
+use crate::state::page::{CommandIntent, EffectResult, TerminalEffect, TypedLine};
 use crate::store::Dispatcher;
 
 thread_local! {
@@ -157,7 +157,7 @@ fn flush(id: TermId) {
         slot.waiting.take().inspect(|_| slot.ready = false)
     });
     if let Some((line, page)) = waiting {
-        page.dispatch(Reply::Prompt(line));
+        page.dispatch(EffectResult::Prompt(line));
     }
 }
 

@@ -18,7 +18,7 @@ use crate::host::{self, learn::use_search};
 use crate::keys::{Keys, VIEW_KEYS};
 use crate::links;
 use crate::state::components::files::samples;
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::frame::palette::fits;
 use crate::state::frame::rewind::fault_name;
 use crate::state::frame::transport::SPEEDS;
@@ -144,7 +144,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     }
     add(say!(t, msg::CACHE_RESTART, name = server.name), "", ui.on(ClusterIntent::RestartServer));
     add(t.s(msg::TERMINAL_NEW).to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
-    add(t.s(msg::LESSON_FILE).to_string(), "", upload::on_click(ui, Target::Exercise));
+    add(t.s(msg::LESSON_FILE).to_string(), "", upload::on_click(ui, UploadTarget::Exercise));
     add(t.s(msg::UNDO_ACTION).to_string(), "", ui.on(Request::UndoAction));
     if props.session.is_copy() {
         add(t.s(msg::TABS_TAKE_OVER).to_string(), "", ui.on(Request::TakeOver));
@@ -188,7 +188,7 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
     };
     add(msg::FIND_SHARE, t.s(msg::CLUSTER_SHARE).to_string(), ui.on(ClusterIntent::Share));
     add(msg::FIND_EXPORT, t.s(msg::CLUSTER_EXPORT).to_string(), ui.on(Request::ExportCluster));
-    add(msg::FIND_IMPORT, t.s(msg::CLUSTER_IMPORT).to_string(), upload::on_click(ui, Target::Cluster));
+    add(msg::FIND_IMPORT, t.s(msg::CLUSTER_IMPORT).to_string(), upload::on_click(ui, UploadTarget::Cluster));
     // Resetting deletes the cluster, so this only opens the panel that has the warning and the button.
     let view = props.ui.dispatcher.clone();
     let open_panel = move |()| view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));

@@ -12,7 +12,7 @@ use crate::components::glossary::{GlossaryPanel, Prose};
 use crate::components::text_field::TextField;
 use crate::components::upload;
 use crate::components::{help, processes};
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::frame::status::news;
 use crate::state::page::ClusterIntent;
 use crate::state::session::Session;
@@ -64,7 +64,7 @@ pub fn sheet(props: &Props) -> Html {
         ),
     };
     let target = match props.panel {
-        Panel::Cluster => Some(Target::Cluster),
+        Panel::Cluster => Some(UploadTarget::Cluster),
         Panel::Files | Panel::Help | Panel::Glossary => None,
     };
     html! {
@@ -144,7 +144,7 @@ fn file_section(Props { ui, .. }: &Props) -> Html {
                 <button class="button" onclick={ui.on(Request::ExportCluster)} data-do="export">
                     { t.s(msg::CLUSTER_EXPORT) }
                 </button>
-                <button class="button" onclick={upload::on_click(ui, Target::Cluster)} data-do="import">
+                <button class="button" onclick={upload::on_click(ui, UploadTarget::Cluster)} data-do="import">
                     { t.s(msg::CLUSTER_IMPORT) }
                 </button>
             </div>

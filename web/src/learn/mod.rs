@@ -17,7 +17,7 @@ use crate::components::search_field::search_field;
 use crate::components::upload;
 use crate::dom;
 use crate::host::learn::use_catalog;
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::learn::LearnPage;
 use crate::state::learn::catalog::{Catalog, Lesson};
 use crate::state::learn::course::Course;
@@ -50,8 +50,8 @@ pub fn learn(props: &Props) -> Html {
             id="region-main"
             tabindex="-1"
             aria-label={ui.t.s(msg::LEARN_TITLE)}
-            data-drop={upload::hint(ui, &Target::Exercise)}
-            ondrop={upload::on_drop(ui, Target::Exercise)}
+            data-drop={upload::hint(ui, &UploadTarget::Exercise)}
+            ondrop={upload::on_drop(ui, UploadTarget::Exercise)}
         >
             <div class="learn-content" tabindex="-1">
                 if let Some(answer) = answer {

@@ -5,7 +5,7 @@ use protocol::worker::Request;
 use yew::prelude::*;
 
 use crate::components::upload;
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::learn::course::Course;
 use crate::state::page::CourseIntent;
 use crate::ui::Ui;
@@ -21,8 +21,8 @@ pub fn section(ui: &Ui, course: &Course) -> Html {
                     <p>{ t.s(msg::LESSON_CLUSTER) }{ " " }{ t.s(msg::LESSON_PROGRESS_TEXT) }</p>
                     <div
                         class="row wrap"
-                        data-drop={upload::hint(ui, &Target::Progress)}
-                        ondrop={upload::on_drop(ui, Target::Progress)}
+                        data-drop={upload::hint(ui, &UploadTarget::Progress)}
+                        ondrop={upload::on_drop(ui, UploadTarget::Progress)}
                     >
                         <button
                             class="button small"
@@ -33,14 +33,14 @@ pub fn section(ui: &Ui, course: &Course) -> Html {
                         </button>
                         <button
                             class="button small"
-                            onclick={upload::on_click(ui, Target::Progress)}
+                            onclick={upload::on_click(ui, UploadTarget::Progress)}
                             data-do="progressed"
                         >
                             { t.s(msg::LESSON_IMPORT) }
                         </button>
                         <button
                             class="button small"
-                            onclick={upload::on_click(ui, Target::Exercise)}
+                            onclick={upload::on_click(ui, UploadTarget::Exercise)}
                             data-do="pick"
                         >
                             { t.s(msg::LESSON_FILE) }

@@ -4,7 +4,7 @@ use i18n::{msg, say};
 use yew::prelude::*;
 
 use crate::components::upload;
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::page::EditorIntent;
 use crate::state::teach::library::{self, LibraryChange};
 use crate::state::teach::results::Results;
@@ -40,7 +40,7 @@ pub fn list(ui: &Ui, results: &Results, open: bool) -> Html {
             <button
                 class="button small"
                 data-do="add-copy"
-                onclick={upload::on_click(ui, Target::TeachersCopy)}
+                onclick={upload::on_click(ui, UploadTarget::TeachersCopy)}
             >
                 { t.s(msg::RESULTS_COPIES_ADD) }
             </button>

@@ -4,7 +4,7 @@
 //! the cluster, and usually repair it.
 
 use crate::{Advice, Plan, Step, scripts};
-use page_state::views::raft::faults::Action;
+use page_state::views::raft::faults::MemberAction;
 use protocol::query::availability::Capability;
 use protocol::query::encryption::Rotation;
 use protocol::{Config, Fault, Profile};
@@ -241,7 +241,7 @@ impl Generator {
     }
 
     fn outage(&mut self) {
-        use Action::*;
+        use MemberAction::*;
         for _ in 0..=self.rng.below(3) {
             if self.percent(30) {
                 self.steps.push(Step::StepThrough(self.command(), 1 + self.rng.below(self.pick(&[8, 24]))));
@@ -289,7 +289,9 @@ impl Generator {
             self.fault(Fault::Crash { process: format!("m{n}") });
         }
         self.activity();
-        self.follow(self.pick(&[Advice::RestartMembers, Advice::Member(Action::Restart, self.member())]));
+        self.follow(
+            self.pick(&[Advice::RestartMembers, Advice::Member(MemberAction::Restart, self.member())]),
+        );
     }
 
     fn membership(&mut self) {

@@ -1,6 +1,6 @@
 //! A cluster and the steps taken in it. Any subset of the steps is a valid plan, so that a failure can be reduced.
 
-use page_state::views::raft::faults::Action;
+use page_state::views::raft::faults::MemberAction;
 use protocol::query::availability::Capability;
 use protocol::query::encryption::Rotation;
 use protocol::{Config, Fault};
@@ -54,7 +54,7 @@ pub enum Step {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Advice {
     /// "If you isolate m1, …".
-    Member(#[serde(with = "ActionName")] Action, String),
+    Member(#[serde(with = "ActionName")] MemberAction, String),
     /// "If you cut this link, …", from one member to another.
     Link(String, String),
     /// What stopping this host does to etcd.
@@ -128,7 +128,7 @@ impl Advice {
 }
 
 #[derive(Serialize, Deserialize)]
-#[serde(remote = "Action")]
+#[serde(remote = "MemberAction")]
 enum ActionName {
     Isolate,
     Reconnect,

@@ -7,7 +7,7 @@ use protocol::worker::Sharing;
 
 use crate::learn::Launch;
 use crate::session::Session;
-use crate::stepper::Position;
+use crate::stepper::StepperPosition;
 use crate::view::{Panel, View};
 use crate::views::bytes::Subject;
 
@@ -47,9 +47,12 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
         out.push(("hex", String::new()));
     }
     let stage = match v.stepper.position(&s.path) {
-        Position::Stage(stage) => Some(stage),
-        Position::Span(span) => s.path.span(span).map(|span| span.stage),
-        Position::Latest | Position::Opening | Position::Move(..) | Position::Phase(_) => None,
+        StepperPosition::Stage(stage) => Some(stage),
+        StepperPosition::Span(span) => s.path.span(span).map(|span| span.stage),
+        StepperPosition::Latest
+        | StepperPosition::Opening
+        | StepperPosition::Move(..)
+        | StepperPosition::Phase(_) => None,
     };
     if let Some(stage) = stage.filter(|_| v.view_kind == ViewKind::Overview) {
         out.push(("stage", stage.id().to_owned()));

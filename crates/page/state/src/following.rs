@@ -22,7 +22,7 @@ use trace::{Phase, Pipeline, Stage};
 use crate::following::command::Followed;
 use crate::learn::Guidance;
 use crate::session::Session;
-use crate::stepper::Position;
+use crate::stepper::StepperPosition;
 use crate::view::View;
 
 /// Whether a new request may replace the one on screen.
@@ -145,9 +145,9 @@ pub fn lesson_request(session: &Session, view: &View) -> Option<TraceId> {
 fn is_about_write(session: &Session, view: &View) -> bool {
     session.lesson.is_some()
         && match view.stepper.preselected() {
-            Some(Position::Stage(stage)) => !is_read_stage(stage),
-            Some(Position::Phase(Phase::Client)) => false,
-            Some(Position::Phase(phase)) => Pipeline::Read.position(phase).is_none(),
+            Some(StepperPosition::Stage(stage)) => !is_read_stage(stage),
+            Some(StepperPosition::Phase(Phase::Client)) => false,
+            Some(StepperPosition::Phase(phase)) => Pipeline::Read.position(phase).is_none(),
             _ => false,
         }
 }

@@ -11,7 +11,7 @@ use protocol::query::{
 };
 use protocol::{SpanId, TraceId};
 
-pub use self::registry::{ObserverId, Origin, Outgoing, QueryContext, Registry};
+pub use self::registry::{ObserverId, Outgoing, QueryContext, QueryOrigin, Registry};
 use crate::ptr::Ptr;
 use crate::views::keys::KeySelection;
 use crate::views::metrics::MetricsSelection;

@@ -211,7 +211,7 @@ impl PartialEq for Session {
 }
 
 /// A response from the engine. Its query results go to the [`crate::query::Registry`] instead.
-pub struct Response {
+pub struct EngineResponse {
     /// Why the engine responded.
     pub cause: Cause,
     /// Its position afterwards.
@@ -229,7 +229,7 @@ pub struct Response {
 /// A message from the worker, a shared query result (`None` if it was not found), or an action of the user.
 pub enum SessionAction {
     /// The engine has responded.
-    Response(Response),
+    Response(EngineResponse),
     /// The worker has sent another message.
     Worker(Message),
     /// Enters [`Lifecycle::Rewinding`].

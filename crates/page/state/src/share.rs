@@ -5,7 +5,7 @@ use protocol::view::Focus;
 use trace::Stage;
 
 use crate::session::Session;
-use crate::stepper::{Position, Screen, Stepper};
+use crate::stepper::{Screen, Stepper, StepperPosition};
 
 /// Returns what is on screen, for a link.
 pub fn focus(session: &Session, stepper: &Stepper) -> Focus {
@@ -22,8 +22,8 @@ pub fn focus(session: &Session, stepper: &Stepper) -> Focus {
 }
 
 /// Returns the position in its request that a link opens at.
-pub fn position(focus: Focus) -> Position {
-    focus.stage.map(Position::Stage).or(focus.phase.map(Position::Phase)).unwrap_or_default()
+pub fn position(focus: Focus) -> StepperPosition {
+    focus.stage.map(StepperPosition::Stage).or(focus.phase.map(StepperPosition::Phase)).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -40,7 +40,7 @@ mod tests {
             for step in 0..GET.len() {
                 let (mut sender, mut recipient) = (Stepper::default(), Stepper::default());
                 sender.apply(StepperAction::Stride(stride));
-                sender.apply(StepperAction::Go(None, Position::Move(step, stride)));
+                sender.apply(StepperAction::Go(None, StepperPosition::Move(step, stride)));
                 let focus = focus(&session, &sender);
                 recipient.apply(StepperAction::Go(focus.request, position(focus)));
                 assert_eq!(recipient.cursor(&session.path), sender.cursor(&session.path));

@@ -9,7 +9,7 @@ use trace::{Phase, Pipeline, Stage};
 
 /// What Overview shows of the followed request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Position {
+pub enum StepperPosition {
     /// The step that failed, or else the newest.
     #[default]
     Latest,
@@ -28,7 +28,7 @@ pub enum Position {
 /// The position in the followed request, and how Next and Back move.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stepper {
-    position: Position,
+    position: StepperPosition,
     /// The request that `position` is in; `None` for whichever is followed.
     trace: Option<TraceId>,
     /// Whether a move is by phase or by stage.
@@ -47,7 +47,7 @@ pub struct Stepper {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepperAction {
     /// Moves within a request, or within whichever is followed.
-    Go(Option<TraceId>, Position),
+    Go(Option<TraceId>, StepperPosition),
     /// Starts at the first step of a request, unless a lesson or link has selected a phase or a stage.
     Begin(Option<TraceId>),
     /// Like [`StepperAction::Begin`], for the request of a command, which starts at its [opening](Position::Opening).
@@ -78,7 +78,7 @@ pub enum Screen {
     Disk,
 }
 
-/// A [`Position`] resolved in a request.
+/// A [`StepperPosition`] resolved in a request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cursor {
     /// The index of the step that Next and Back start from; `None` until there is one.
@@ -97,8 +97,8 @@ impl Stepper {
         match action {
             StepperAction::Go(trace, position) => (self.trace, self.position) = (trace, position),
             StepperAction::BeginAt(phase) => self.opening = Some(phase),
-            StepperAction::Begin(trace) => self.begin(trace, Position::Move(0, self.stride)),
-            StepperAction::Open(trace) => self.begin(Some(trace), Position::Opening),
+            StepperAction::Begin(trace) => self.begin(trace, StepperPosition::Move(0, self.stride)),
+            StepperAction::Open(trace) => self.begin(Some(trace), StepperPosition::Opening),
             StepperAction::Stride(stride) => (self.stride, self.stages) = (stride, stride == Stride::Stage),
             StepperAction::Play(playing) => self.playing = playing,
             StepperAction::StepCommands(on) => self.step_commands = on,
@@ -106,17 +106,17 @@ impl Stepper {
         }
     }
 
-    fn begin(&mut self, trace: Option<TraceId>, start: Position) {
+    fn begin(&mut self, trace: Option<TraceId>, start: StepperPosition) {
         let opening = self.opening.take().filter(|_| trace.is_some());
         if self.preselected().is_none() {
-            (self.trace, self.position) = (trace, opening.map_or(start, Position::Phase));
+            (self.trace, self.position) = (trace, opening.map_or(start, StepperPosition::Phase));
             (self.playing, self.stages) = (false, self.stride == Stride::Stage);
         }
     }
 
     /// Reports whether the user has neither stepped nor selected since a command was opened.
     pub fn is_at_opening(&self) -> bool {
-        self.position == Position::Opening
+        self.position == StepperPosition::Opening
     }
 
     /// Keeps only the options.
@@ -126,25 +126,25 @@ impl Stepper {
     }
 
     /// Returns the position in a request. A breakpoint can switch to a request that has none.
-    pub fn position(&self, path: &Path) -> Position {
+    pub fn position(&self, path: &Path) -> StepperPosition {
         // The client's phase is about all requests of a command, and stays while the path of another one loads.
-        let is_client = self.position == Position::Phase(Phase::Client);
+        let is_client = self.position == StepperPosition::Phase(Phase::Client);
         if is_client || self.trace.is_none_or(|trace| trace == path.request.trace) {
             self.position
         } else {
-            Position::Latest
+            StepperPosition::Latest
         }
     }
 
     /// Returns the phase or stage that a lesson or link has selected in whichever request is followed.
-    pub fn preselected(&self) -> Option<Position> {
-        let named = matches!(self.position, Position::Phase(_) | Position::Stage(_));
+    pub fn preselected(&self) -> Option<StepperPosition> {
+        let named = matches!(self.position, StepperPosition::Phase(_) | StepperPosition::Stage(_));
         (named && self.trace.is_none()).then_some(self.position)
     }
 
     /// Reports whether a stage was selected by a click, a link or a lesson, not by stepping.
     pub fn stage_selected(&self, path: &Path) -> bool {
-        matches!(self.position(path), Position::Stage(_) | Position::Span(_))
+        matches!(self.position(path), StepperPosition::Stage(_) | StepperPosition::Span(_))
     }
 
     /// Reports whether the panel shows Stages instead of Summary.
@@ -174,18 +174,20 @@ impl Stepper {
             Cursor { span: step.map(|i| featured(path, i).span), ..at(step) }
         };
         let position = match self.position(path) {
-            Position::Opening => path.opening.map_or(Position::Move(0, self.stride), Position::Phase),
+            StepperPosition::Opening => {
+                path.opening.map_or(StepperPosition::Move(0, self.stride), StepperPosition::Phase)
+            }
             position => position,
         };
         match position {
             // The diagram has the whole of the selected request.
-            Position::Phase(Phase::Client) if path.opening.is_some() => {
+            StepperPosition::Phase(Phase::Client) if path.opening.is_some() => {
                 Cursor { span: None, screen: Screen::Client, ..at(newest) }
             }
-            Position::Latest | Position::Opening => at(steps.failure.or(newest)),
-            Position::Move(index, Stride::Stage) => at(newest.map(|newest| newest.min(index))),
-            Position::Move(index, Stride::Phase) => landing(index),
-            Position::Phase(phase) => {
+            StepperPosition::Latest | StepperPosition::Opening => at(steps.failure.or(newest)),
+            StepperPosition::Move(index, Stride::Stage) => at(newest.map(|newest| newest.min(index))),
+            StepperPosition::Move(index, Stride::Phase) => landing(index),
+            StepperPosition::Phase(phase) => {
                 // A lesson's phase stays selected while the learner makes another kind of request.
                 let Some(phase) = steps.pipeline.counterpart(phase).filter(|phase| *phase != Phase::Client)
                 else {
@@ -211,22 +213,24 @@ impl Stepper {
                     }
                 }
             }
-            Position::Span(span) => {
+            StepperPosition::Span(span) => {
                 // A follower's span counts as the step of the same stage.
                 let Some(stage) = path.span(span).map(|span| span.stage) else { return at(newest) };
                 let same_stage = || steps.passed.iter().rposition(|step| step.stage == stage);
                 let step = steps.passed.iter().position(|step| step.span == span).or_else(same_stage);
                 Cursor { span: Some(span), ..at(step.or(newest)) }
             }
-            Position::Stage(stage) => match steps.passed.iter().rposition(|step| step.stage == stage) {
-                None => {
-                    let mut phases = steps.pipeline.phases().iter().filter(|_| newest.is_some());
-                    let phase = phases.find(|phase| stages(path, **phase).contains(&stage));
-                    let screen = phase.map_or(at(newest).screen, |phase| Screen::Phase(*phase));
-                    Cursor { step: newest, span: None, missing: Some(stage), screen }
+            StepperPosition::Stage(stage) => {
+                match steps.passed.iter().rposition(|step| step.stage == stage) {
+                    None => {
+                        let mut phases = steps.pipeline.phases().iter().filter(|_| newest.is_some());
+                        let phase = phases.find(|phase| stages(path, **phase).contains(&stage));
+                        let screen = phase.map_or(at(newest).screen, |phase| Screen::Phase(*phase));
+                        Cursor { step: newest, span: None, missing: Some(stage), screen }
+                    }
+                    step => at(step),
                 }
-                step => at(step),
-            },
+            }
         }
     }
 
@@ -331,14 +335,14 @@ mod tests {
     #[test]
     fn a_phase_without_steps_is_shown_after_the_steps_before_it() {
         assert_eq!(
-            cursor(&[StepperAction::Go(None, Position::Phase(Phase::Decrypt))]),
+            cursor(&[StepperAction::Go(None, StepperPosition::Phase(Phase::Decrypt))]),
             Cursor { step: Some(3), span: None, missing: None, screen: Screen::Phase(Phase::Decrypt) }
         );
     }
 
     #[test]
     fn a_stage_that_has_not_run_is_shown_in_its_own_phase() {
-        let shown = cursor(&[StepperAction::Go(None, Position::Stage(Stage::Decrypt))]);
+        let shown = cursor(&[StepperAction::Go(None, StepperPosition::Stage(Stage::Decrypt))]);
         assert_eq!((shown.missing, shown.screen), (Some(Stage::Decrypt), Screen::Phase(Phase::Decrypt)));
     }
 
@@ -367,7 +371,8 @@ mod tests {
     #[test]
     fn a_lessons_phase_applies_to_the_next_request_that_has_it() {
         let select = |trace, phase| {
-            cursor(&[StepperAction::Go(trace, Position::Phase(phase)), StepperAction::Begin(Some(7))]).screen
+            cursor(&[StepperAction::Go(trace, StepperPosition::Phase(phase)), StepperAction::Begin(Some(7))])
+                .screen
         };
         assert_eq!(select(None, Phase::Route), Screen::Phase(Phase::Route));
         assert_eq!(select(None, Phase::Encode), Screen::Phase(Phase::Respond));
@@ -377,7 +382,8 @@ mod tests {
 
     #[test]
     fn a_lessons_stage_applies_to_the_next_request() {
-        let select = |stage| [StepperAction::Go(None, Position::Stage(stage)), StepperAction::Begin(Some(7))];
+        let select =
+            |stage| [StepperAction::Go(None, StepperPosition::Stage(stage)), StepperAction::Begin(Some(7))];
         assert_eq!(cursor(&select(Stage::Route)).span, Some(40));
         assert_eq!(cursor(&select(Stage::Codec)).missing, Some(Stage::Codec));
     }

@@ -20,7 +20,7 @@ use crate::components::files::{Files, FilesAction};
 use crate::learn::{Launch, LearnPage};
 use crate::ptr::Ptr;
 use crate::scenario::{Moment, Playing, ScenarioAction};
-use crate::stepper::{Position, Stepper, StepperAction};
+use crate::stepper::{Stepper, StepperAction, StepperPosition};
 use crate::teach::{Replaying, TeachTab};
 use crate::view::frame::{Frame, FrameAction, Tab};
 use crate::view::lesson::Pick;
@@ -499,7 +499,7 @@ impl View {
                 v.cluster.raft.selected = Selected::Write;
                 v.bytes.span = None;
                 v.cluster.picture = PictureSelection::default();
-                v.stepper.apply(StepperAction::Go(None, Position::Move(0, v.stepper.stride)));
+                v.stepper.apply(StepperAction::Go(None, StepperPosition::Move(0, v.stepper.stride)));
                 v.show(ViewKind::Overview);
             }
         }

@@ -11,7 +11,7 @@ use i18n::{T, msg, say};
 use yew::prelude::*;
 
 use super::size::Size;
-use crate::state::components::chart::{ChartData, MarkKind, Series, format_time};
+use crate::state::components::chart::{ChartData, ChartMarkKind, Series, format_time};
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
@@ -59,7 +59,8 @@ fn drawing(Props { t, label, data, group, .. }: &Props) -> Html {
     let values = data.series.iter().map(|series| format!("{} {}", series.label, value(series)));
     let marks = data.marks_at(index).map(|mark| mark.kind.name(t).to_owned());
     let value_text = format!("{time}: {}", values.chain(marks).collect::<Vec<_>>().join(", "));
-    let kinds = MarkKind::ALL.into_iter().filter(|kind| data.visible_marks().any(|mark| mark.kind == *kind));
+    let kinds =
+        ChartMarkKind::ALL.into_iter().filter(|kind| data.visible_marks().any(|mark| mark.kind == *kind));
     html! {
         <div class="chart">
             <div
@@ -117,7 +118,7 @@ fn table(Props { t, label, data, .. }: &Props) -> Html {
             </tr>
         }
     };
-    let marks = MarkKind::ALL.into_iter().filter_map(|kind| {
+    let marks = ChartMarkKind::ALL.into_iter().filter_map(|kind| {
         let times: Vec<_> =
             data.visible_marks().filter(|m| m.kind == kind).map(|m| format_time(m.time)).collect();
         (!times.is_empty()).then(|| html! { <li>{ kind.name(*t) }{ ": " }{ times.join(", ") }</li> })

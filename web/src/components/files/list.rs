@@ -7,7 +7,7 @@ use crate::components::upload;
 use crate::effects::query::use_query;
 use crate::state::components::files::FilesAction;
 use crate::state::components::files::rules::{HOME, abbreviate, file_name, join, parent};
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::components::files::{Prompt, samples};
 use crate::state::page::FileIntent;
 use crate::state::view::View;
@@ -35,7 +35,7 @@ pub fn file_list(props: &Props) -> Html {
                 <button
                     class="button"
                     data-do="upload"
-                    onclick={upload::on_click(&props.ui, Target::Editor)}
+                    onclick={upload::on_click(&props.ui, UploadTarget::Editor)}
                 >
                     { t.s(msg::FILES_UPLOAD) }
                 </button>

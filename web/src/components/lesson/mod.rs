@@ -48,7 +48,7 @@ pub fn lesson_panel(props: &Props) -> Html {
     let (t, course) = (ui.t, props.course.as_ref());
     let glossary = use_context::<Glossary>().unwrap_or_default();
     guide::use_guide(props);
-    let replay = step::Replay::of(lesson, *index, &props.session, &props.view);
+    let replay = step::StepReplay::of(lesson, *index, &props.session, &props.view);
     let render = |line: &Line| text::line(ui, &glossary, line);
     let (step, all) = (lesson.steps.get(*index), lesson.about.steps);
     let number = (*index + 1) as u16;

@@ -9,9 +9,9 @@ use super::compare_form::CompareForm;
 use super::work;
 use crate::components::text_field::TextField;
 use crate::components::upload;
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::ptr::Ptr;
-use crate::state::view::snapshot::{SnapshotAction, Status, Work};
+use crate::state::view::snapshot::{FileStatus, SnapshotAction, Work};
 use crate::state::view::{View, ViewAction};
 use crate::store::Handle;
 use crate::ui::{Icon, Ui, icon, typed};
@@ -64,8 +64,8 @@ pub fn snapshot_bar(props: &Props) -> Html {
     };
     let name = |name: &str| html! { <code class="name">{ name }</code> };
     let (status, content) = match &state.status {
-        Status::Closed => return Html::default(),
-        Status::Reading { name: file, percent } => (
+        FileStatus::Closed => return Html::default(),
+        FileStatus::Reading { name: file, percent } => (
             "reading",
             html! {
                 <>
@@ -75,7 +75,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
                 </>
             },
         ),
-        Status::Failed { name: file, error } => (
+        FileStatus::Failed { name: file, error } => (
             "failed",
             html! {
                 <>
@@ -85,14 +85,14 @@ pub fn snapshot_bar(props: &Props) -> Html {
                         { " " }
                         <code lang="en">{ error }</code>
                     </span>
-                    <button class="button small" onclick={upload::on_click(ui, Target::Snapshot)}>
+                    <button class="button small" onclick={upload::on_click(ui, UploadTarget::Snapshot)}>
                         { t.s(msg::SNAPSHOT_ANOTHER) }
                     </button>
                     { close(t.s(msg::PANEL_CLOSE)) }
                 </>
             },
         ),
-        Status::Open(file) if view.shown_file().is_none() => {
+        FileStatus::Open(file) if view.shown_file().is_none() => {
             let dispatcher = ui.dispatcher.clone();
             (
                 "hidden",
@@ -113,7 +113,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
                 },
             )
         }
-        Status::Open(file) => {
+        FileStatus::Open(file) => {
             let toggle = |own: Form, id: &'static str, label| {
                 let (form, is_open) = (form.setter(), *form == Some(own));
                 let onclick = move |_| form.set((!is_open).then_some(own));
@@ -212,7 +212,7 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
                     />
                 </TextField>
             </label>
-            <button class="button small" onclick={upload::on_click(ui, Target::SnapshotConfig)}>
+            <button class="button small" onclick={upload::on_click(ui, UploadTarget::SnapshotConfig)}>
                 { t.s(msg::OWN_OPEN) }
             </button>
         </div>

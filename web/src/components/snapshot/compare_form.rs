@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::components::text_field::TextField;
 use crate::components::upload;
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::view::snapshot::SnapshotAction;
 use crate::ui::{Ui, typed};
 
@@ -32,7 +32,7 @@ pub fn compare_form(Props { ui, info }: &Props) -> Html {
                 type="button"
                 class="button small"
                 data-do="compare-file"
-                onclick={upload::on_click(ui, Target::OtherSnapshot)}
+                onclick={upload::on_click(ui, UploadTarget::OtherSnapshot)}
             >
                 { t.s(msg::SNAPSHOT_COMPARE_FILE) }
             </button>

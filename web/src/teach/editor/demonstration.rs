@@ -53,7 +53,7 @@ pub fn outline(form: &Form, recorder: &Recorder) -> Html {
 pub fn bar(ui: &Ui, editor: &Editor) -> Html {
     let (t, view) = (ui.t, ui.dispatcher.clone());
     let is_added =
-        matches!(&editor.recorder, editor::Recorder::Recording(_, recording) if recording.has_look());
+        matches!(&editor.recorder, editor::RecorderState::Recording(_, recording) if recording.has_look());
     html! {
         <div class="notice left" data-cell="recording">
             <span class="spacer" role="status">

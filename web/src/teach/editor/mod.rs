@@ -28,10 +28,10 @@ use self::recording::use_recorder;
 use self::source::Source;
 use self::toolbar::DraftBar;
 use crate::components::upload;
-use crate::effects::drafts::{Action, use_drafts};
+use crate::effects::drafts::{DraftsAction, use_drafts};
 use crate::host::exercise::{self, Draft, Tools};
 use crate::state::components::files::handler::Handler;
-use crate::state::components::files::upload::Target as UploadTarget;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::page::{EditorIntent, SlideIntent};
 use crate::state::ptr::Ptr;
 use crate::state::teach::editor::{self, Editor};
@@ -89,7 +89,7 @@ fn workspace(WorkspaceProps { outer, resources }: &WorkspaceProps) -> Html {
         let (drafts, tools) = (drafts.dispatcher(), tools.clone());
         move |empty| {
             if *empty {
-                drafts.dispatch(Action::Add(tools.templates(t.0.tag()).swap_remove(0)));
+                drafts.dispatch(DraftsAction::Add(tools.templates(t.0.tag()).swap_remove(0)));
             }
         }
     });
@@ -107,7 +107,7 @@ fn workspace(WorkspaceProps { outer, resources }: &WorkspaceProps) -> Html {
     let step = tab.unwrap_or(0);
     let edit = {
         let drafts = drafts.dispatcher();
-        Callback::from(move |text| drafts.dispatch(Action::Edit(text)))
+        Callback::from(move |text| drafts.dispatch(DraftsAction::Edit(text)))
     };
     let select = {
         let key = key.clone();
@@ -118,7 +118,7 @@ fn workspace(WorkspaceProps { outer, resources }: &WorkspaceProps) -> Html {
     let id = exercise.as_ref().as_ref().map(|exercise| exercise.get("id")).unwrap_or_default();
     let initial =
         exercise.as_ref().as_ref().map(|e| ["world", "files", "setup", "variables"].map(|name| e.get(name)));
-    let draft = editor::Draft { key: key.clone(), text: text.clone(), id, step, initial };
+    let draft = editor::OpenDraft { key: key.clone(), text: text.clone(), id, step, initial };
     // The preview has evaluated the goals only if it is not behind the draft.
     let previewed = preview.as_ref().filter(|_| editor.valid_draft() == Some(&draft));
     let goals = previewed
@@ -149,7 +149,8 @@ fn workspace(WorkspaceProps { outer, resources }: &WorkspaceProps) -> Html {
         Callback::from(move |()| handing_out.set(open))
     };
     let dispatcher = drafts.dispatcher();
-    let file_target = UploadTarget::Drafts(Handler::new(move |text| dispatcher.dispatch(Action::Add(text))));
+    let file_target =
+        UploadTarget::Drafts(Handler::new(move |text| dispatcher.dispatch(DraftsAction::Add(text))));
     let present = ui.on(SlideIntent::Start(Script::Exercise(text.clone()), TeachTab::Editor));
     let opener = select.clone();
     let go_to_place = Callback::from(move |Place { step, anchor, .. }| {

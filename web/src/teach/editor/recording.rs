@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::fields::Form;
 use crate::state::page::EditorIntent;
 use crate::state::ptr::Ptr;
-use crate::state::teach::editor::{Editor, Recorder as State};
+use crate::state::teach::editor::{Editor, RecorderState};
 use crate::state::teach::edits::{self, Part};
 use crate::ui::Ui;
 use i18n::{T, msg, say};
@@ -32,7 +32,8 @@ pub fn use_recorder(
     let stop = form.map(|form| {
         let (ui, editor) = (ui.clone(), editor.clone());
         Callback::from(move |()| {
-            let (State::Recording(part, recording), mut draft) = (&editor.recorder, form.draft()) else {
+            let (RecorderState::Recording(part, recording), mut draft) = (&editor.recorder, form.draft())
+            else {
                 return;
             };
             edits::record(&mut draft, form.t, *part, recording);
@@ -64,7 +65,7 @@ impl Recorder {
         let status = match self.editor.recorder {
             _ if active && self.running => t.s(msg::EXERCISE_RECORDING).into(),
             _ if active => t.s(msg::EXERCISE_RECORD_STARTING).into(),
-            State::Incomplete(of, n)
+            RecorderState::Incomplete(of, n)
                 if of == part || matches!((of, part), (Part::Steps(_), Part::Steps(_))) =>
             {
                 say!(t, msg::EXERCISE_RECORD_SKIPPED, n)

@@ -5,7 +5,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::Resources;
-use crate::effects::drafts::{Action, Drafts};
+use crate::effects::drafts::{Drafts, DraftsAction};
 use crate::state::page::FileIntent;
 use crate::state::teach::names::{file_name, unused_id};
 use crate::ui::{Icon, Ui, icon};
@@ -40,7 +40,7 @@ pub(super) fn draft_bar(Props { ui, drafts, resources, open_file }: &Props) -> H
         let (drafts, tools, ((id, _), text)) = (drafts.dispatcher(), tools.clone(), sources[*source].clone());
         move |_| {
             if let Some(exercise) = tools.parse(&text, lang) {
-                drafts.dispatch(Action::Add(exercise.set("id", unused_id(&id, &taken))));
+                drafts.dispatch(DraftsAction::Add(exercise.set("id", unused_id(&id, &taken))));
             }
         }
     };
@@ -49,7 +49,7 @@ pub(super) fn draft_bar(Props { ui, drafts, resources, open_file }: &Props) -> H
     let dispatcher = drafts.dispatcher();
     let delete = move |_| {
         if window().confirm_with_message(&say!(t, msg::EXERCISE_DELETE_CONFIRM, title)) == Ok(true) {
-            dispatcher.dispatch(Action::Delete);
+            dispatcher.dispatch(DraftsAction::Delete);
         }
     };
     let index = |e: Event| e.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
@@ -73,7 +73,7 @@ pub(super) fn draft_bar(Props { ui, drafts, resources, open_file }: &Props) -> H
                     autocomplete="off"
                     class="pick"
                     data-do="draft"
-                    onchange={move |e| dispatcher.dispatch(Action::Open(index(e)))}
+                    onchange={move |e| dispatcher.dispatch(DraftsAction::Open(index(e)))}
                 >
                     { for headings.iter().enumerate().map(|(i, heading)| option(i == drafts.open, i, heading)) }
                 </select>

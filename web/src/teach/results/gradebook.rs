@@ -5,7 +5,7 @@ use i18n::{T, msg, say};
 use yew::prelude::*;
 
 use super::Props;
-use crate::state::teach::results::{Action, Entry};
+use crate::state::teach::results::{Entry, ResultsAction};
 
 fn note(t: T, note: &Note) -> String {
     match note {
@@ -56,8 +56,11 @@ pub fn render(props: &Props, book: &Gradebook, entries: &std::rc::Rc<Vec<Entry>>
         if let Some(Entry { id, replay: Some((replay, _)), .. }) =
             index.and_then(|index: usize| entries.get(index))
         {
-            dispatcher.dispatch(Action::Show(replay.outline.about.id.clone(), replay.outline.digest.clone()));
-            dispatcher.dispatch(Action::Select(*id));
+            dispatcher.dispatch(ResultsAction::Show(
+                replay.outline.about.id.clone(),
+                replay.outline.digest.clone(),
+            ));
+            dispatcher.dispatch(ResultsAction::Select(*id));
             crate::dom::focus("#region-main");
         }
     };

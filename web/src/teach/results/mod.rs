@@ -16,7 +16,7 @@ use crate::host::files;
 use crate::state::page::FileIntent;
 use crate::state::ptr::Ptr;
 use crate::state::teach::class::{Class, classes};
-use crate::state::teach::results::{Action, Entry, Results, gradebook, rows};
+use crate::state::teach::results::{Entry, Results, ResultsAction, gradebook, rows};
 use crate::ui::{Icon, Seg, Ui, icon};
 
 /// The steps that lead to results, which are shown until there are some.
@@ -59,11 +59,11 @@ pub fn class_results(props: &Props) -> Html {
         ui.dispatch(FileIntent::SaveText(name.into(), format!("\u{feff}{text}")));
     };
     let dispatcher = props.ui.dispatcher.clone();
-    let choose = move |index| dispatcher.dispatch(Action::Gradebook(index == 0));
+    let choose = move |index| dispatcher.dispatch(ResultsAction::Gradebook(index == 0));
     let dispatcher = props.ui.dispatcher.clone();
     let ondrop = move |e: DragEvent| {
         let dispatcher = dispatcher.clone();
-        files::read_class_drop(&e, move |files| dispatcher.dispatch(Action::Add(files)));
+        files::read_class_drop(&e, move |files| dispatcher.dispatch(ResultsAction::Add(files)));
     };
     html! {
         <div class="class-results" data-drop={t.s(msg::DROP_RESULTS)} {ondrop}>
@@ -172,7 +172,7 @@ fn exercise_select(props: &Props, classes: &[Class], chosen: usize) -> Html {
         if let Some((id, digest)) =
             keys.get(e.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index() as usize)
         {
-            dispatcher.dispatch(Action::Show(id.clone(), digest.clone()));
+            dispatcher.dispatch(ResultsAction::Show(id.clone(), digest.clone()));
         }
     };
     html! {
@@ -188,12 +188,12 @@ fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
         let dispatcher = ui.dispatcher.clone();
         move |_| {
             let dispatcher = dispatcher.clone();
-            files::choose_class(folder, move |files| dispatcher.dispatch(Action::Add(files)));
+            files::choose_class(folder, move |files| dispatcher.dispatch(ResultsAction::Add(files)));
         }
     };
     let (graded, all) = results.progress();
     let dispatcher = ui.dispatcher.clone();
-    let clear = move |_| dispatcher.dispatch(Action::Clear);
+    let clear = move |_| dispatcher.dispatch(ResultsAction::Clear);
     html! {
         <div class="drop-area">
             <span class="spacer">

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::{Props, detail, plain};
 use crate::state::teach::class::Class;
-use crate::state::teach::results::{Action, Entry};
+use crate::state::teach::results::{Entry, ResultsAction};
 use i18n::{Msg, T, msg, say, vars};
 
 /// Renders whether a goal was met. The step's hints are noted at its last goal.
@@ -73,7 +73,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                 <tr
                     class={is_selected.then_some("selected")}
                     data-learner={entry.name().to_owned()}
-                    onclick={move |_| dispatcher.dispatch(Action::Select(id))}
+                    onclick={move |_| dispatcher.dispatch(ResultsAction::Select(id))}
                 >
                     <th scope="row">
                         <button

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::components::text_field::TextField;
 use crate::components::upload;
 use crate::host;
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::view::ViewAction;
 use crate::state::views::bytes::{BytesAction, DecoderAction, DecoderInput};
 use crate::ui::{Ui, typed};
@@ -71,7 +71,7 @@ pub fn decoder_form(props: &Props) -> Html {
                     />
                 </TextField>
             </label>
-            <button class="button small" onclick={upload::on_click(ui, Target::DecoderValue)}>
+            <button class="button small" onclick={upload::on_click(ui, UploadTarget::DecoderValue)}>
                 { t.s(msg::OWN_OPEN) }
             </button>
             <label class="more">
@@ -87,8 +87,8 @@ pub fn decoder_form(props: &Props) -> Html {
                 </TextField>
             </label>
             <label
-                data-drop={upload::hint(ui, &Target::DecoderConfig)}
-                ondrop={upload::on_drop(ui, Target::DecoderConfig)}
+                data-drop={upload::hint(ui, &UploadTarget::DecoderConfig)}
+                ondrop={upload::on_drop(ui, UploadTarget::DecoderConfig)}
             >
                 <span class="label">{ t.s(msg::OWN_CONFIG) }</span>
                 <TextField>

@@ -17,7 +17,7 @@ use crate::effects::query::{COMMAND_ROWS, use_query};
 use crate::highlight::use_highlight;
 use crate::state::frame::parts::Tool;
 use crate::state::page::{FileIntent, SteppingIntent};
-use crate::state::stepper::Position;
+use crate::state::stepper::StepperPosition;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::{Seg, Ui};
 
@@ -233,7 +233,7 @@ fn reason_link(ui: &Ui, row: &ObjectRow) -> Option<Html> {
         _ => msg::ROW_WHY,
     });
     let onclick = move |_| {
-        ui.dispatch(SteppingIntent::Select(trace, Position::Phase(phase)));
+        ui.dispatch(SteppingIntent::Select(trace, StepperPosition::Phase(phase)));
         crate::dom::focus("#primary");
     };
     Some(html! { <button class="link" data-do="show-reason" {onclick}>{ text }</button> })
@@ -251,7 +251,7 @@ fn chip(ui: &Ui, e: &CommandExplanation, request: &SentRequest, has_target: bool
             title={format!("{} {}", request.verb, request.target)}
             aria-pressed={(trace == selected).to_string()}
             disabled={!request.has_steps}
-            onclick={ui.on(SteppingIntent::Select(trace, Position::Phase(phase)))}
+            onclick={ui.on(SteppingIntent::Select(trace, StepperPosition::Phase(phase)))}
         >
             <b>{ &request.verb }</b>
             { " " }

@@ -12,7 +12,7 @@ use super::geometry::{self, Layout, WIDTH};
 use super::members::Members;
 use super::stop::{self, part_of};
 use crate::components::arrow;
-use crate::state::stepper::{Position, Screen};
+use crate::state::stepper::{Screen, StepperPosition};
 use crate::state::views::overview::diagram::{Diagram, Stop, Wire};
 use crate::ui::{Icon, icon};
 
@@ -190,7 +190,7 @@ pub fn client(scene: &Scene, diagram: &Diagram, style: Option<String>) -> Html {
             data-phase={Phase::Client.id()}
             {style}
             aria-current={(scene.cursor().screen == Screen::Client).then_some("step")}
-            onclick={scene.go(Position::Phase(Phase::Client))}
+            onclick={scene.go(StepperPosition::Phase(Phase::Client))}
         >
             { content }
             if command.fails_in_client() {

@@ -31,7 +31,7 @@ use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::components::view_layout::{MIN_DETAIL_HEIGHT, ViewLayout};
 use crate::state::ptr::Ptr;
-use crate::state::stepper::{Cursor, Position, Screen, Stepper, StepperAction};
+use crate::state::stepper::{Cursor, Screen, Stepper, StepperAction, StepperPosition};
 use crate::state::views::overview::diagram::Diagram;
 use crate::state::views::overview::reach::Reach;
 use crate::state::views::overview::{motion, token::is_travelling};
@@ -69,7 +69,7 @@ impl Scene {
     }
 
     /// Returns a click handler that selects a position in this request.
-    fn go(&self, position: Position) -> Callback<MouseEvent> {
+    fn go(&self, position: StepperPosition) -> Callback<MouseEvent> {
         let (ui, trace) = (self.ui.clone(), self.path.request.trace);
         Callback::from(move |_| ui.stepper(StepperAction::Go(Some(trace), position)))
     }
@@ -100,9 +100,10 @@ pub fn overview(props: &Props) -> Html {
     let has_panel = scene.ui.parts.detail && (cursor.screen != Screen::Start || cursor.missing.is_some());
     let compact = has_panel && !vertical && size.height - top_height < MIN_DETAIL_HEIGHT;
     // With space for only one of them, selecting a stage or a phase shows the panel. Stepping keeps what is shown.
-    let position = Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, Position::Move(..)));
-    let selected =
-        has_panel && position.is_some_and(|at| !matches!(at, Position::Latest | Position::Opening));
+    let position =
+        Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, StepperPosition::Move(..)));
+    let selected = has_panel
+        && position.is_some_and(|at| !matches!(at, StepperPosition::Latest | StepperPosition::Opening));
     let (show_panel, shown) = (use_state_eq(|| selected), use_mut_ref(|| 0));
     use_effect_with((scene.path.request.trace, position, selected), {
         let show_panel = show_panel.setter();

@@ -16,7 +16,7 @@ use crate::effects::query::{self, use_query};
 use crate::state::frame::parts::Tool;
 use crate::state::page::SteppingIntent;
 use crate::state::session::SessionAction;
-use crate::state::stepper::{Position, Screen, StepperAction};
+use crate::state::stepper::{Screen, StepperAction, StepperPosition};
 use crate::state::view::ViewAction;
 use crate::state::views::bytes::{BytesAction, Subject};
 use crate::state::views::changes::ChangesAction;
@@ -64,8 +64,9 @@ pub fn panel(props: &Props) -> Html {
         move |_| {
             ui.stepper(StepperAction::ShowStages(!stages));
             if selected && stages {
-                let position =
-                    cursor.step.map_or(Position::Latest, |step| Position::Move(step, Stride::Phase));
+                let position = cursor
+                    .step
+                    .map_or(StepperPosition::Latest, |step| StepperPosition::Move(step, Stride::Phase));
                 ui.stepper(StepperAction::Go(Some(trace), position));
             }
         }

@@ -15,7 +15,7 @@ use crate::state::components::member::MemberLook;
 use crate::state::page::ClusterIntent;
 use crate::state::session::Session;
 use crate::state::views::overview::picture::{self, Mark, PictureSelection};
-use crate::state::views::raft::faults::Action;
+use crate::state::views::raft::faults::MemberAction;
 use crate::store::Handle;
 use crate::ui::{Icon, Seg, Ui, icon};
 
@@ -144,9 +144,9 @@ fn members(ui: &Ui, session: &Handle<Session>, rest: &dyn Fn(&Member) -> Html) -
 fn copy(ui: &Ui, m: &Member, selection: &PictureSelection, values: Option<&Picture>) -> Html {
     let (t, session, process) = (ui.t, ui.dispatcher.clone(), m.name.clone());
     let action = if m.role == RaftRole::Stopped && m.startup != Startup::Underway {
-        Action::Restart
+        MemberAction::Restart
     } else {
-        Action::Crash
+        MemberAction::Crash
     };
     let text = t.s(action.label_key());
     let own = values.and_then(|values| values.copies.iter().find(|(name, _)| *name == m.name));

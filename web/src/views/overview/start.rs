@@ -12,7 +12,7 @@ use crate::components::learn_link;
 use crate::components::popover::use_menu;
 use crate::components::upload;
 use crate::host;
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::frame::transport::primary::Primary;
 use crate::state::frame::transport::start_screen_has_primary;
 use crate::state::learn::catalog::ILLUSTRATED;
@@ -218,7 +218,7 @@ fn own_data(ui: &Ui) -> Html {
     let tile = tile(Icon::Archive, t.s(msg::START_OWN), t.s(msg::START_OWN_TEXT));
     html! {
         <TileMenu name="start-own" part="part-etcd" {tile}>
-            <button data-do="start-snapshot" onclick={upload::on_click(ui, Target::Snapshot)}>
+            <button data-do="start-snapshot" onclick={upload::on_click(ui, UploadTarget::Snapshot)}>
                 { t.s(msg::START_OWN_SNAPSHOT) }
             </button>
             <button data-do="start-value" onclick={decode}>{ t.s(msg::START_OWN_VALUE) }</button>

@@ -6,7 +6,7 @@ use trace::{Phase, Pipeline};
 use yew::prelude::*;
 
 use super::Scene;
-use crate::state::stepper::Position;
+use crate::state::stepper::StepperPosition;
 use crate::state::views::overview::diagram::{Diagram, Stop};
 use crate::ui::{Icon, icon};
 
@@ -33,7 +33,7 @@ pub fn button(scene: &Scene, diagram: &Diagram, stop: &Stop) -> Html {
             data-phase={phase.id()}
             aria-current={stop.current.then_some("step")}
             disabled={scene.path.steps.passed.is_empty()}
-            onclick={scene.go(Position::Phase(phase))}
+            onclick={scene.go(StepperPosition::Phase(phase))}
         >
             <span class="circle">{ icon(symbol(stop)) }</span>
             <b>{ t.s(terms::phase(phase)) }</b>

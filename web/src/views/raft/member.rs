@@ -9,7 +9,7 @@ use super::{Props, detail_panel};
 use crate::components::member::Faults;
 use crate::state::frame::parts::Tool;
 use crate::state::views::raft::consequences;
-use crate::state::views::raft::faults::Action;
+use crate::state::views::raft::faults::MemberAction;
 
 #[component(MemberDetail)]
 pub fn member_detail(props: &Props) -> Html {
@@ -19,11 +19,11 @@ pub fn member_detail(props: &Props) -> Html {
     };
     let faults =
         ui.parts.offers(Tool::Faults).then_some(Faults { ui, network, member: m, pointed: &pointed });
-    let quick = Action::quick(network, m);
-    let mut actions = Action::available(network, m);
+    let quick = MemberAction::quick(network, m);
+    let mut actions = MemberAction::available(network, m);
     // Its row has that button. Reconnect takes the place of Isolate, under the pointer and with the focus.
     actions.retain(|action| props.panel.is_some() || Some(*action) != quick);
-    actions.sort_by_key(|action| !matches!(action, Action::Isolate | Action::Reconnect));
+    actions.sort_by_key(|action| !matches!(action, MemberAction::Isolate | MemberAction::Reconnect));
     let buttons = faults.as_ref().map(|faults| faults.buttons(&actions, "button small", &Callback::noop()));
     let body = html! {
         <>

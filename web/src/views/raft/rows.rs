@@ -13,7 +13,7 @@ use crate::evidence::Item;
 use crate::state::components::member::MemberLook;
 use crate::state::frame::parts::Tool;
 use crate::state::page::ClusterIntent;
-use crate::state::views::raft::faults::Action;
+use crate::state::views::raft::faults::MemberAction;
 use crate::state::views::raft::layout::{Layout, Shape};
 use crate::state::views::raft::{Selected, consequences};
 use crate::ui::icon;
@@ -62,7 +62,7 @@ fn row(props: &Props, logs: &Logs, m: &Member, top: f64) -> Html {
     let replica = props.replication.replica(&m.name);
     let (term, pending) =
         replica.map(|replica| i18n::raft::progress(t, network, m, replica)).unwrap_or_default();
-    let quick = Action::quick(network, m).filter(|_| props.ui.parts.offers(Tool::Faults));
+    let quick = MemberAction::quick(network, m).filter(|_| props.ui.parts.offers(Tool::Faults));
     let role = t.s(i18n::raft::exact_role(&props.cluster, m));
     html! {
         <li
@@ -115,7 +115,7 @@ fn ring(timer: Option<Timer>) -> Html {
     }
 }
 
-fn button(props: &Props, m: &Member, action: Action) -> Html {
+fn button(props: &Props, m: &Member, action: MemberAction) -> Html {
     let (t, label) = (props.ui.t, props.ui.t.s(action.label_key()));
     let (condition, consequence) = consequences::of_action(t, props.network(), m, action);
     let (session, name) = (props.ui.dispatcher.clone(), m.name.clone());

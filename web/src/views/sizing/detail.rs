@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::figures::{self, KINDS, bytes_per_second, run_name};
 use super::{dispatch, form, projected, quoted};
 use crate::state::frame::parts::Tool;
-use crate::state::views::sizing::{Question, Run, Sizing, SizingAction, Status};
+use crate::state::views::sizing::{Question, RunStatus, Sizing, SizingAction, SizingRun};
 use crate::ui::{Seg, Ui};
 
 fn panel(title: &str, tools: Html, body: Html) -> Html {
@@ -50,14 +50,14 @@ pub fn runs(ui: &Ui, sizing: &Sizing) -> Html {
             }
         </>
     };
-    let figures = |run: &Run| match (&run.status, sizing.tab) {
-        (Status::Running(_), _) => html! { <p class="ink2">{ t.s(msg::SIZING_PENDING) }</p> },
-        (Status::Interrupted(..), _) => html! { <p class="ink2">{ t.s(msg::SIZING_UNFINISHED) }</p> },
-        (Status::Done { report, .. }, SizingTab::Measured) => measured(t, report, sizing.question),
-        (Status::Done { report, .. }, SizingTab::Projected) => projected::render(t, report),
-        (Status::Done { report, .. }, SizingTab::Quoted) => quoted::render(t, &report.quoted),
+    let figures = |run: &SizingRun| match (&run.status, sizing.tab) {
+        (RunStatus::Running(_), _) => html! { <p class="ink2">{ t.s(msg::SIZING_PENDING) }</p> },
+        (RunStatus::Interrupted(..), _) => html! { <p class="ink2">{ t.s(msg::SIZING_UNFINISHED) }</p> },
+        (RunStatus::Done { report, .. }, SizingTab::Measured) => measured(t, report, sizing.question),
+        (RunStatus::Done { report, .. }, SizingTab::Projected) => projected::render(t, report),
+        (RunStatus::Done { report, .. }, SizingTab::Quoted) => quoted::render(t, &report.quoted),
     };
-    let title = |run: &Run| {
+    let title = |run: &SizingRun| {
         let cluster = figures::cluster(t, run.plan.parameters.nodes, run.plan.parameters.pods);
         format!("{}: {cluster}", run_name(t, run.number))
     };
@@ -137,7 +137,7 @@ fn selectors(ui: &Ui, sizing: &Sizing) -> Html {
     }
 }
 
-fn differences(t: T, a: &Run, b: &Run) -> Html {
+fn differences(t: T, a: &SizingRun, b: &SizingRun) -> Html {
     let rows = form::differences(t, a.plan.parameters, b.plan.parameters);
     let title = t.s(msg::SIZING_DIFFERENCES);
     html! {

@@ -22,7 +22,7 @@ use crate::dom::focus;
 use crate::state::frame::parts::Tool;
 use crate::state::page::FileIntent;
 use crate::state::view::ViewAction;
-use crate::state::views::sizing::{Interruption, Sizing, SizingAction, Status};
+use crate::state::views::sizing::{Interruption, RunStatus, Sizing, SizingAction};
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -63,9 +63,9 @@ pub fn sizing_view(Props { ui, sizing, table }: &Props) -> Html {
         ),
     };
     let announcement = sizing.runs.last().map(|run| match run.status {
-        Status::Running(_) => t.s(msg::SIZING_STATUS_RUNNING),
-        Status::Done { .. } => t.s(msg::SIZING_STATUS_DONE),
-        Status::Interrupted(..) => t.s(msg::SIZING_STATUS_STOPPED),
+        RunStatus::Running(_) => t.s(msg::SIZING_STATUS_RUNNING),
+        RunStatus::Done { .. } => t.s(msg::SIZING_STATUS_DONE),
+        RunStatus::Interrupted(..) => t.s(msg::SIZING_STATUS_STOPPED),
     });
     let notes = html! {
         <div class="sizing-notes">
@@ -98,7 +98,7 @@ fn menu(ui: &Ui, sizing: &Sizing, table: bool) -> Vec<MenuItem> {
     };
     let mut items =
         vec![item(Tool::Chooser, "sizing-start", msg::SIZING_START, show(None)), MenuItem::table(ui, table)];
-    if let Status::Done { csv, .. } = &run.status {
+    if let RunStatus::Done { csv, .. } = &run.status {
         let (name, csv) = (format!("etcdscope-sizing-{}.csv", run.number), csv.clone());
         let download = ui.on(FileIntent::SaveText(name, csv.to_string()));
         items.push(item(Tool::Table, "sizing-csv", msg::SIZING_EXPORT, download));

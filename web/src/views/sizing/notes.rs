@@ -6,14 +6,14 @@ use protocol::sizing::{MEMORY_LIMIT, MarkKind, Measured, Plan};
 use yew::prelude::*;
 
 use super::{figures, switch};
-use crate::state::views::sizing::{Interruption, Run, Sizing, SizingAction, Status};
+use crate::state::views::sizing::{Interruption, RunStatus, Sizing, SizingAction, SizingRun};
 use crate::ui::Ui;
 
 /// Renders the notes about the selected runs, or about the next one if the figure shows none.
 pub fn render(ui: &Ui, sizing: &Sizing, shows_form: bool) -> Html {
     let runs = if shows_form { Vec::new() } else { sizing.selected_runs() };
     let offered = sizing.form.plan().filter(|plan| plan.divisor > 1 && runs.is_empty());
-    let of_run = |run: &&Run| {
+    let of_run = |run: &&SizingRun| {
         let name = (runs.len() > 1).then(|| format!("{}: ", figures::run_name(ui.t, run.number)));
         html! { for (cell, text) in notes(ui, run) { <p data-cell={cell}>{ name.clone() }{ text }</p> } }
     };
@@ -30,16 +30,16 @@ fn offer(t: T, plan: Plan) -> Html {
 }
 
 /// Returns a run's notes, each with its `data-cell`.
-fn notes(ui: &Ui, run: &Run) -> impl Iterator<Item = (&'static str, Html)> {
+fn notes(ui: &Ui, run: &SizingRun) -> impl Iterator<Item = (&'static str, Html)> {
     let (t, measured, smaller) = (ui.t, run.plan.measured(), run.smaller_plan());
     let cluster = figures::cluster(t, measured.nodes, measured.pods);
     let scaled = (run.plan.divisor > 1).then(|| ("scaled", say!(t, msg::SIZING_SCALED, cluster).into()));
     let problem = match &run.status {
-        Status::Done { report, .. } => failures(t, &report.measured),
-        Status::Interrupted(Interruption::Failed(error), _) => {
+        RunStatus::Done { report, .. } => failures(t, &report.measured),
+        RunStatus::Interrupted(Interruption::Failed(error), _) => {
             Some(html! { <code lang="en">{ error }</code> })
         }
-        Status::Interrupted(Interruption::OutOfMemory { .. }, _) => Some(html! {
+        RunStatus::Interrupted(Interruption::OutOfMemory { .. }, _) => Some(html! {
             <button
                 class="button small"
                 data-do="sizing-smaller"
@@ -48,7 +48,7 @@ fn notes(ui: &Ui, run: &Run) -> impl Iterator<Item = (&'static str, Html)> {
                 { t.s(msg::SIZING_PROJECT) }
             </button>
         }),
-        Status::Running(_) | Status::Interrupted(Interruption::Cancelled, _) => None,
+        RunStatus::Running(_) | RunStatus::Interrupted(Interruption::Cancelled, _) => None,
     };
     scaled.into_iter().chain(problem.map(|text| ("failures", text)))
 }

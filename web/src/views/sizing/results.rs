@@ -11,7 +11,7 @@ use super::{dispatch, figures, parameters_button, run_button};
 use crate::components::chart::Chart;
 use crate::state::components::chart::ChartData;
 use crate::state::frame::parts::Tool;
-use crate::state::views::sizing::{Question, Run, Sizing, SizingAction, Status, growth_chart};
+use crate::state::views::sizing::{Question, RunStatus, Sizing, SizingAction, SizingRun, growth_chart};
 use crate::ui::{Seg, Ui};
 
 /// Renders the choice of the question, and the buttons for the next run.
@@ -39,7 +39,7 @@ pub fn controls(ui: &Ui, sizing: &Sizing) -> Option<Html> {
 
 pub fn charts(t: T, sizing: &Sizing, table: bool) -> Html {
     let runs = sizing.selected_runs();
-    let figure = |(run, measured): (&&Run, ChartData)| {
+    let figure = |(run, measured): (&&SizingRun, ChartData)| {
         let projection = run.growth().filter(|_| sizing.shows_projection());
         let (kind, title, data) = match projection {
             Some(projection) => {
@@ -56,7 +56,7 @@ pub fn charts(t: T, sizing: &Sizing, table: bool) -> Html {
                 <figcaption class="chart-controls">
                     { figures::tag(t, kind) }
                     <span class="spacer">{ &label }</span>
-                    if let Status::Running(progress) = &run.status { { progress_bar(t, progress) } }
+                    if let RunStatus::Running(progress) = &run.status { { progress_bar(t, progress) } }
                 </figcaption>
                 <Chart {t} {label} data={Rc::new(data)} group="sizing" {table} />
             </figure>

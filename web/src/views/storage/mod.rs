@@ -21,7 +21,7 @@ use crate::components::tabbed_detail::tabbed_detail;
 use crate::components::upload;
 use crate::components::view_layout::{MenuItem, ViewLayout};
 use crate::effects::query::{self, QueryState, use_query};
-use crate::state::components::files::upload::Target;
+use crate::state::components::files::upload::UploadTarget;
 use crate::state::components::files::{Download, FilesAction};
 use crate::state::frame::parts::Tool;
 use crate::state::ptr::Ptr;
@@ -141,7 +141,8 @@ fn member_chooser(Props { ui, cluster, selection, read_only, .. }: &Props) -> Ht
 
 fn menu(Props { ui, selection, read_only, .. }: &Props, is_loaded: bool) -> Vec<MenuItem> {
     let item = |name, label, choose| MenuItem { tool: Tool::Operations, name, label, is_on: None, choose };
-    let mut items = vec![item("open-snapshot", msg::SNAPSHOT_OPEN, upload::on_click(ui, Target::Snapshot))];
+    let mut items =
+        vec![item("open-snapshot", msg::SNAPSHOT_OPEN, upload::on_click(ui, UploadTarget::Snapshot))];
     if is_loaded && !read_only {
         let (view, member) = (ui.dispatcher.clone(), selection.member);
         let save = move |()| {

@@ -7,7 +7,6 @@ use lesson::check::check;
 use lesson::{Move, Player, Rules};
 use page_state::teach::edits::{self, Document, Part};
 use page_state::teach::goal_presets::PRESETS;
-use page_state::teach::open_view::OpenView;
 use page_state::teach::recording::Recording;
 use page_state::view::{View, ViewAction};
 use page_state::views::keys::KeysAction;

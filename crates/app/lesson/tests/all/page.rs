@@ -7,7 +7,7 @@ use page_state::frame::teaching::Teaching;
 use page_state::frame::transport::primary::Primary;
 use page_state::learn::course::Course;
 use page_state::page::{
-    CommandIntent, Effect, LessonIntent, Message, Page, Reply, SteppingIntent, TerminalEffect, update,
+    CommandIntent, Effect, EffectResult, LessonIntent, Message, Page, SteppingIntent, TerminalEffect, update,
 };
 use page_state::stepper::Screen;
 use page_state::view::{View, ViewAction};
@@ -92,7 +92,7 @@ impl Browser {
         let effects = update(&mut self.page, message);
         let perform = |effect| match effect {
             Effect::Send(command) => vec![command],
-            Effect::Terminals(TerminalEffect::Prompt(line)) => self.apply(Reply::Prompt(line).into()),
+            Effect::Terminals(TerminalEffect::Prompt(line)) => self.apply(EffectResult::Prompt(line).into()),
             Effect::Terminals(TerminalEffect::Type(term, line)) => {
                 self.typed.push(line.clone());
                 self.apply(CommandIntent::Enter(term, line).into())

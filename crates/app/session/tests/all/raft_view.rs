@@ -3,7 +3,7 @@
 use crate::common::Page;
 use i18n::{T, headline, raft_messages};
 use page_state::views::raft::consequences::of_action;
-use page_state::views::raft::faults::Action;
+use page_state::views::raft::faults::MemberAction;
 use page_state::views::raft::layout::Layout;
 use page_state::views::raft::logs::{Cell, cell, columns, label};
 use predict::network::Network;
@@ -245,10 +245,10 @@ fn a_request_that_stores_nothing_is_not_called_a_write() {
 #[test]
 fn a_member_that_keeps_its_connections_but_cannot_serve_affects_kubernetes() {
     for (action, role, is_stranded) in [
-        (Action::Isolate, RaftRole::Follower, true),
-        (Action::Isolate, RaftRole::Leader, true),
-        (Action::Pause, RaftRole::Follower, true),
-        (Action::Crash, RaftRole::Follower, false),
+        (MemberAction::Isolate, RaftRole::Follower, true),
+        (MemberAction::Isolate, RaftRole::Leader, true),
+        (MemberAction::Pause, RaftRole::Follower, true),
+        (MemberAction::Crash, RaftRole::Follower, false),
     ] {
         let page = &mut Page::new(Config::page(), 1);
         page.enter(1, "kubectl get namespace default");

@@ -8,7 +8,7 @@ use crate::page::Page;
 use explain_check::Screens;
 use page_state::components::api_server::SelectedServer;
 use page_state::views::encryption::rewrite_command;
-use page_state::views::raft::faults::{Action, host_crashes, restart_members};
+use page_state::views::raft::faults::{MemberAction, host_crashes, restart_members};
 use predict::network::{Outlook, Transfer};
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
 use protocol::query::{
@@ -38,14 +38,14 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
             let m = cluster
                 .members
                 .iter()
-                .find(|m| m.name == *name && Action::available(network, m).contains(action))?;
-            let transfer = if *action == Action::Lead { Some(network.transfer_to(m)?.1) } else { None };
+                .find(|m| m.name == *name && MemberAction::available(network, m).contains(action))?;
+            let transfer = if *action == MemberAction::Lead { Some(network.transfer_to(m)?.1) } else { None };
             let faults = action.faults(network, m);
             page.inject(faults.clone());
             match action {
                 _ if network.outlook() == Outlook::Split => None,
-                Action::Restart if m.startup != Startup::Possible => None,
-                Action::Lead => {
+                MemberAction::Restart if m.startup != Startup::Possible => None,
+                MemberAction::Lead => {
                     page.wait(1000);
                     transfer.filter(|transfer| *transfer != Transfer::Uncertain)?;
                     let leader = page.get(ClusterQuery {}).leader().map(|leader| leader.name.clone());
@@ -54,7 +54,7 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
                         format!("predicted {transfer:?} for {name}, but {leader:?} leads"),
                     )
                 }
-                Action::Stop => {
+                MemberAction::Stop => {
                     page.wait(10);
                     finish_starting(page);
                     let shutdown =

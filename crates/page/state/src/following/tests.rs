@@ -150,11 +150,11 @@ fn a_lesson_step_about_a_write_shows_the_users_last_write() {
         Candidate::of(session, &view).decide(shown(Some(7)), None)
     };
     let lesson = Session { lesson: Some(Ptr::default()), ..finished(RUNNING) };
-    let encode = Position::Phase(Phase::Encode);
+    let encode = StepperPosition::Phase(Phase::Encode);
     assert_eq!(decide(&lesson, None, encode), Follow(5));
-    assert_eq!(decide(&lesson, None, Position::Stage(Stage::Codec)), Follow(5));
-    assert_eq!(decide(&lesson, None, Position::Phase(Phase::Range)), Follow(8));
-    assert_eq!(decide(&lesson, None, Position::Stage(Stage::Decrypt)), Follow(8));
+    assert_eq!(decide(&lesson, None, StepperPosition::Stage(Stage::Codec)), Follow(5));
+    assert_eq!(decide(&lesson, None, StepperPosition::Phase(Phase::Range)), Follow(8));
+    assert_eq!(decide(&lesson, None, StepperPosition::Stage(Stage::Decrypt)), Follow(8));
     // The learner has selected the phase, or a link has.
     assert_eq!(decide(&lesson, Some(7), encode), Follow(8));
     assert_eq!(decide(&finished(RUNNING), None, encode), Follow(8));

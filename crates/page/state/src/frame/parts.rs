@@ -200,7 +200,7 @@ mod tests {
 
     use super::*;
     use crate::ptr::Ptr;
-    use crate::teach::slides::{Motion, Origin};
+    use crate::teach::slides::{Motion, ShowOrigin};
 
     fn step(view: ViewSelection, kinds: Vec<ActionKind>) -> Step {
         let action = |kind| Action {
@@ -256,7 +256,7 @@ mod tests {
         ];
         let deck = Ptr::new(Deck { slides, ..Deck::default() });
         let parts = [0, 1, 2].map(|index| {
-            let show = Show { deck: deck.clone(), origin: Origin::Link, index, motion: Motion::Still };
+            let show = Show { deck: deck.clone(), origin: ShowOrigin::Link, index, motion: Motion::Still };
             ViewParts::of_slide(&show, ViewKind::Changes)
         });
         assert_eq!(parts.each_ref().map(|parts| parts.detail), [false, true, false]);

@@ -11,7 +11,7 @@ use crate::frame::transport;
 use crate::session::Session;
 use crate::view::View;
 use crate::view::frame::{LessonNeeds, NARROW, Tab};
-use crate::views::sizing::{Interruption, Status};
+use crate::views::sizing::{Interruption, RunStatus};
 
 /// The height of a window that has room for a phase's summary and the terminal, in px.
 const SUMMARY_AND_TERMINAL: i32 = 860;
@@ -102,7 +102,7 @@ pub fn has_progress(step: &Step) -> bool {
 pub fn is_measuring(step: &Step, view: &View) -> bool {
     matches!(step.evidence, Some(Evidence { mark: Some(Mark::Part(Part::Conclusion)), .. }))
         && view.sizing.shown().is_some_and(|run| {
-            matches!(run.status, Status::Running(_) | Status::Interrupted(Interruption::Cancelled, _))
+            matches!(run.status, RunStatus::Running(_) | RunStatus::Interrupted(Interruption::Cancelled, _))
         })
 }
 
@@ -198,33 +198,33 @@ impl Offer {
 
 /// How a step's sequence is shown again.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Replay {
+pub enum StepReplay {
     /// By going back to this position and sending these inputs again.
     Rerun(Position, Vec<Input>),
     /// By playing the request or the writes on screen from their start.
     Playback,
 }
 
-impl Replay {
+impl StepReplay {
     /// Returns how to replay the step with this index, unless there is nothing to replay or it would undo later work.
-    pub fn of(lesson: &Lesson, index: usize, session: &Session, view: &View) -> Option<Replay> {
+    pub fn of(lesson: &Lesson, index: usize, session: &Session, view: &View) -> Option<StepReplay> {
         let step = lesson.steps.get(index).filter(|step| step.is_sequence && has_progress(step))?;
         match view.view_kind {
-            ViewKind::Overview => session.trace().map(|_| Replay::Playback),
+            ViewKind::Overview => session.trace().map(|_| StepReplay::Playback),
             ViewKind::Changes
                 if step.command.is_some_and(|id| view.cluster.changes.shows_another_command(id)) =>
             {
                 None
             }
-            ViewKind::Changes => transport::write_cursor(view).map(|_| Replay::Playback),
+            ViewKind::Changes => transport::write_cursor(view).map(|_| StepReplay::Playback),
             _ if lesson.steps[index + 1..].iter().any(has_progress) => None,
-            _ => step.replay.clone().map(|(position, inputs)| Replay::Rerun(position, inputs)),
+            _ => step.replay.clone().map(|(position, inputs)| StepReplay::Rerun(position, inputs)),
         }
     }
 
     /// Reports whether its inputs start a wait, which is worth watching at a higher speed.
     pub fn is_wait(&self) -> bool {
-        matches!(self, Replay::Rerun(_, inputs) if matches!(inputs[..], [Input::Lesson(LessonAction::Play { .. })]))
+        matches!(self, StepReplay::Rerun(_, inputs) if matches!(inputs[..], [Input::Lesson(LessonAction::Play { .. })]))
     }
 }
 

@@ -6,7 +6,7 @@ use protocol::scenario::ScenarioId;
 use protocol::worker::Request;
 use protocol::{Config, Fault, Input, Run, Tamper, ViewKind, WorkloadAction};
 
-use super::{Effect, FocusTarget, Link, Page};
+use super::{Effect, FocusTarget, LinkTarget, Page};
 use crate::components::notice::{Remedy, Topic};
 use crate::following::{self, ServerRequest};
 use crate::frame::place::Place;
@@ -17,7 +17,7 @@ use crate::session::{SessionAction, Share};
 use crate::stepper::StepperAction;
 use crate::view::ViewAction;
 use crate::view::frame::{FrameAction, Tab};
-use crate::views::raft::faults::Action;
+use crate::views::raft::faults::MemberAction;
 use crate::views::watch_cache::CacheAction;
 
 /// Something to do with the cluster as a whole.
@@ -42,7 +42,7 @@ pub enum ClusterIntent {
     /// Injects or clears these faults, in order.
     Faults(Vec<Fault>),
     /// Injects a fault into the member with this name, or repairs it.
-    Member(String, Action),
+    Member(String, MemberAction),
     /// Sets or removes the EncryptionConfiguration of the API server with this index, or of all. It takes effect at a
     /// restart, for which the cluster resumes.
     Encrypt(Option<String>, Option<usize>),
@@ -79,7 +79,7 @@ impl Page {
             }
             ClusterIntent::Share => self.share(),
             ClusterIntent::CopyLink(url) => {
-                self.effects.extend([Effect::Copy(Link::Url(url)), Effect::Focus(FocusTarget::View)])
+                self.effects.extend([Effect::Copy(LinkTarget::Url(url)), Effect::Focus(FocusTarget::View)])
             }
             ClusterIntent::SavePicture => {
                 self.change_frame(FrameAction::Picture(true));

@@ -8,14 +8,14 @@ use protocol::teach::{Job, JobResult, exercise_id};
 use protocol::worker::{NoticeKind, Request};
 use serde_bytes::ByteBuf;
 
-use super::{Before, Effect, JobPurpose, Link, Page};
+use super::{Before, Effect, JobPurpose, LinkTarget, Page};
 use crate::components::notice::Topic;
 use crate::learn::assignment::{self, Assignment, AssignmentChange, Exercise};
 use crate::learn::course::{self, Course, CourseAction, Summaries, pref};
 use crate::learn::{LearnPage, LessonSource, LinkedLesson};
 use crate::ptr::Ptr;
 use crate::session::{Session, SessionAction};
-use crate::teach::slides::Origin;
+use crate::teach::slides::ShowOrigin;
 use crate::teach::{JobError, TeachTab, problems};
 use crate::view::{View, ViewAction};
 
@@ -50,7 +50,7 @@ pub enum LessonUse {
     /// The same for an ID in the URL. With `true`, that is a shared link.
     Resume(String, bool),
     /// To present the one with this ID.
-    Present(String, Origin),
+    Present(String, ShowOrigin),
     /// To share the exercise with this text, by its ID if it is one of them.
     Share(String),
     /// To grade the teacher's result files.
@@ -205,8 +205,8 @@ impl Page {
                 id if !self.view.environment.has_links => {
                     Effect::Download(format!("{}.yaml", id.unwrap_or("exercise")), text.into())
                 }
-                Some(id) if all.contains(&text) => Effect::Copy(Link::Lesson(id.into())),
-                _ => Effect::Copy(Link::Exercise(text)),
+                Some(id) if all.contains(&text) => Effect::Copy(LinkTarget::Lesson(id.into())),
+                _ => Effect::Copy(LinkTarget::Exercise(text)),
             }),
             LessonUse::Grade => self.grade(),
         }
@@ -217,7 +217,7 @@ impl Page {
         match link.source.clone() {
             LessonSource::Packed(packed) => self.effects.push(Effect::Unpack(packed, link)),
             LessonSource::Id(id) if link.is_presented => {
-                self.with_lessons(LessonUse::Present(id, Origin::Link))
+                self.with_lessons(LessonUse::Present(id, ShowOrigin::Link))
             }
             LessonSource::Id(id) => {
                 // After a reload the ID is that of the exercise started last, even if a built-in lesson has it too.
@@ -237,7 +237,7 @@ impl Page {
             text
         };
         match text {
-            Some(text) if link.is_presented => self.prepare(Script::Exercise(text), Origin::Link),
+            Some(text) if link.is_presented => self.prepare(Script::Exercise(text), ShowOrigin::Link),
             Some(text) => self.open_assignment(&text),
             None if link.is_shared || link.is_presented => {
                 self.notify(Topic::Worker(NoticeKind::LinkDamaged), "")

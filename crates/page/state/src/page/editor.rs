@@ -9,13 +9,13 @@ use protocol::host::Boot;
 use protocol::teach::{Job, JobResult};
 use protocol::worker::{ClusterKind, NoticeKind, Request};
 
-use super::{Before, Effect, FocusTarget, JobPurpose, Page, Reply};
+use super::{Before, Effect, EffectResult, FocusTarget, JobPurpose, Page};
 use crate::components::notice::Topic;
 use crate::learn::assignment::built_in;
 use crate::learn::course::split;
 use crate::ptr::Ptr;
 use crate::session::Session;
-use crate::teach::editor::{Draft, Editor, Recorder, Sheet};
+use crate::teach::editor::{Editor, OpenDraft, RecorderState, Sheet};
 use crate::teach::edits::Part;
 use crate::teach::library::LibraryChange;
 use crate::teach::recording::Recording;
@@ -33,7 +33,7 @@ pub enum EditorIntent {
     /// Opens the teacher's tools: the editor while it records, and else the results.
     OpenTools,
     /// The draft has changed, or another draft or step has been opened.
-    Edit(Draft),
+    Edit(OpenDraft),
     /// Plays the draft's solution.
     Check,
     /// Restarts the preview at the open step.
@@ -55,7 +55,7 @@ pub enum EditorIntent {
 }
 
 /// Returns the draft for which the preview must be restarted, if the editor is open.
-fn outdated<'a>(session: &'a Session, view: &View) -> Option<&'a Draft> {
+fn outdated<'a>(session: &'a Session, view: &View) -> Option<&'a OpenDraft> {
     let (editor, is_open) = (&session.teach.editor, view.teach == Some(TeachTab::Editor));
     editor.valid_draft().filter(|draft| is_open && session.cluster_number > 0 && !editor.is_requested(draft))
 }
@@ -71,10 +71,11 @@ impl Page {
             EditorIntent::Edit(draft) => {
                 if draft.text != editor.draft.text || editor.parsed.is_none() {
                     self.editor_mut().checked = None;
-                    self.effects.push(Effect::After(VALIDATION_DELAY, Reply::Validate(draft.text.clone())));
+                    self.effects
+                        .push(Effect::After(VALIDATION_DELAY, EffectResult::Validate(draft.text.clone())));
                 }
                 if draft.key != editor.draft.key {
-                    self.editor_mut().recorder = Recorder::Idle;
+                    self.editor_mut().recorder = RecorderState::Idle;
                 }
                 self.editor_mut().draft = draft;
             }
@@ -87,11 +88,13 @@ impl Page {
             EditorIntent::RestartPreview => self.restart_preview((editor.draft.step, false)),
             EditorIntent::Record(part) => {
                 self.restart_preview(part.start());
-                self.editor_mut().recorder = Recorder::Recording(part, Recording::default());
+                self.editor_mut().recorder = RecorderState::Recording(part, Recording::default());
             }
             EditorIntent::RecordView => self.record(Recording::look),
             EditorIntent::StopRecording => {
-                let Recorder::Recording(part, Recording { skipped, .. }) = editor.recorder else { return };
+                let RecorderState::Recording(part, Recording { skipped, .. }) = editor.recorder else {
+                    return;
+                };
                 // The preview now offers the actions or steps, which need the cluster as it was before them.
                 match part {
                     Part::Actions(_) => self.restart_preview(part.start()),
@@ -99,7 +102,7 @@ impl Page {
                     Part::Setup | Part::Solution(_) => {}
                 }
                 self.editor_mut().recorder =
-                    if skipped > 0 { Recorder::Incomplete(part, skipped) } else { Recorder::Idle };
+                    if skipped > 0 { RecorderState::Incomplete(part, skipped) } else { RecorderState::Idle };
             }
             EditorIntent::CheckHandout(drafts) => {
                 // Starting the cluster also finds a configuration or a set-up that does not work.
@@ -172,7 +175,7 @@ impl Page {
         }
     }
 
-    pub(super) fn restart_outdated_preview(&mut self, draft: &Draft) {
+    pub(super) fn restart_outdated_preview(&mut self, draft: &OpenDraft) {
         if outdated(&self.session, &self.view) == Some(draft) {
             self.restart_preview((draft.step, false));
         }
@@ -202,7 +205,7 @@ impl Page {
             outdated(&session, &view).filter(|new| Some(*new) != outdated(&before.session, &before.view))
         {
             let delay = if session.kind == ClusterKind::Preview { RESTART_DELAY } else { 0 };
-            self.effects.push(Effect::After(delay, Reply::RestartPreview(draft.clone())));
+            self.effects.push(Effect::After(delay, EffectResult::RestartPreview(draft.clone())));
         }
         // Outside the editor, another cluster can replace the preview, and a pending one must not replace that.
         let is_left = |session: &Session, view: &View| {
@@ -210,7 +213,7 @@ impl Page {
         };
         if is_left(&session, &view) && !is_left(&before.session, &before.view) {
             self.editor_mut().request_preview(None);
-            self.editor_mut().recorder = Recorder::Idle;
+            self.editor_mut().recorder = RecorderState::Idle;
         } else if session.runs_preview() {
             let editor = &session.teach.editor;
             let edited = editor.valid_draft().filter(|draft| Some(*draft) != editor.sent.as_ref());
@@ -228,7 +231,7 @@ impl Page {
     /// Changes the recording, if there is one.
     pub(super) fn record(&mut self, change: impl FnOnce(&mut Recording)) {
         if self.session.teach.editor.recorded_part().is_some()
-            && let Recorder::Recording(_, recording) = &mut self.editor_mut().recorder
+            && let RecorderState::Recording(_, recording) = &mut self.editor_mut().recorder
         {
             change(recording);
         }
@@ -247,7 +250,7 @@ impl Page {
             }
             self.effects.extend(part.map(|_| Effect::Focus(FocusTarget::Terminal)));
         }
-        if let Recorder::Recording(_, recording) = &self.session.teach.editor.recorder
+        if let RecorderState::Recording(_, recording) = &self.session.teach.editor.recorder
             && self.view.cluster.records_steps
             && let stage = self.view.open_view(&self.session.path)
             && stage != recording.stage

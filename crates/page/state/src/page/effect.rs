@@ -10,7 +10,7 @@ use protocol::teach::{Job, MarkingSchemes};
 use protocol::worker::{ClusterKind, Request};
 use protocol::{Command, Event, QueryResult, SubscriptionId, TermId, snapshot};
 
-use super::{LessonUse, Reply, TypedLine};
+use super::{EffectResult, LessonUse, TypedLine};
 use crate::components::files::handler::Handler;
 use crate::components::files::upload::BrowserFile;
 use crate::learn::LinkedLesson;
@@ -18,9 +18,9 @@ use crate::learn::assignment::{Assignment, AssignmentChange};
 use crate::ptr::Ptr;
 use crate::query;
 use crate::teach::library::LibraryChange;
-use crate::teach::slides::Origin;
+use crate::teach::slides::ShowOrigin;
 
-/// One thing to do. A result returns as a [`Reply`], or as an action if it only has to be stored.
+/// One thing to do. A result returns as an [`EffectResult`], or as an action if it only has to be stored.
 #[derive(Debug, PartialEq)]
 pub enum Effect {
     /// Sends a command to the engine.
@@ -32,7 +32,7 @@ pub enum Effect {
     /// Brings a connected cluster to the present date, and runs it.
     CatchUp(RelayInfo),
     /// Passes a result to the components that have subscribed to it.
-    Deliver(query::Origin, SubscriptionId, QueryResult),
+    Deliver(query::QueryOrigin, SubscriptionId, QueryResult),
     /// Starts to read a database file. With `true`, it is to be compared with the open one.
     OpenSnapshot(BrowserFile, bool),
     /// Sends a request to the worker of the open file, or with `None` terminates that.
@@ -41,8 +41,8 @@ pub enum Effect {
     Jobs(Vec<Job>, JobPurpose),
     /// Changes the terminals' screens.
     Terminals(TerminalEffect),
-    /// Returns a reply after this many milliseconds.
-    After(u32, Reply),
+    /// Returns this result after this many milliseconds.
+    After(u32, EffectResult),
     /// Downloads the answers.
     Catalog(Lang),
     /// Downloads the built-in lessons.
@@ -72,7 +72,7 @@ pub enum Effect {
     /// Uses the click that is being handled to allow a later [`Effect::Copy`].
     ReserveCopy,
     /// Shows a link, and copies it. If the browser refuses, the link is selected instead.
-    Copy(Link),
+    Copy(LinkTarget),
     /// Moves the keyboard focus, usually because the button that has it is about to disappear.
     Focus(FocusTarget),
     /// Reloads the page.
@@ -87,7 +87,7 @@ pub enum JobPurpose {
     /// Summarizes these assignments for Learn.
     List(Ptr<Vec<Assignment>>, Lang),
     /// Divides a script into slides.
-    Present(Ptr<Script>, Origin),
+    Present(Ptr<Script>, ShowOrigin),
     /// Grades the result file with this ID.
     Grade(u32, Rc<MarkingSchemes>),
     /// Validates a file of teacher's copies.
@@ -127,7 +127,7 @@ pub enum TerminalEffect {
 
 /// What a link opens.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Link {
+pub enum LinkTarget {
     /// The cluster in this payload, at the current view.
     Cluster(String),
     /// The built-in lesson with this ID.

@@ -10,7 +10,7 @@ use protocol::worker::Request;
 use super::{Effect, JobPurpose, Page};
 use crate::components::documents::DocumentAction;
 use crate::components::files::rules::{self, OpenError};
-use crate::components::files::upload::{Target, Upload, UploadError};
+use crate::components::files::upload::{Upload, UploadError, UploadTarget};
 use crate::components::files::{Download, FilesAction, Prompt, samples};
 use crate::components::notice::Topic;
 use crate::learn::course::documents;
@@ -40,9 +40,9 @@ pub enum FileIntent {
     /// Downloads a text that a component has, under this name.
     SaveText(String, String),
     /// The user has dropped or chosen a file.
-    Upload(Target, Ptr<Upload>),
+    Upload(UploadTarget, Ptr<Upload>),
     /// The user accepts it, although it contains keys.
-    ConfirmUpload(Target, Ptr<Upload>),
+    ConfirmUpload(UploadTarget, Ptr<Upload>),
 }
 
 impl Page {
@@ -139,7 +139,7 @@ impl Page {
         self.change_view(ViewAction::Opening(None));
     }
 
-    fn receive_upload(&mut self, target: Target, upload: Ptr<Upload>) {
+    fn receive_upload(&mut self, target: UploadTarget, upload: Ptr<Upload>) {
         let target = target.for_contents(&upload.bytes);
         let error = match upload.error {
             Some(UploadError::Several) => OpenError::Several,
@@ -156,38 +156,40 @@ impl Page {
         self.cannot_open(&upload.name, error);
     }
 
-    fn accept_upload(&mut self, target: &Target, upload: &Upload) {
+    fn accept_upload(&mut self, target: &UploadTarget, upload: &Upload) {
         if let Err(error) = self.deliver_upload(target, upload) {
             self.cannot_open(&upload.name, error);
         }
     }
 
-    fn deliver_upload(&mut self, target: &Target, upload: &Upload) -> Result<(), OpenError> {
+    fn deliver_upload(&mut self, target: &UploadTarget, upload: &Upload) -> Result<(), OpenError> {
         let (bytes, text) = (|| upload.bytes.clone(), || rules::uploaded_text(&upload.bytes));
         let decoder = |action| ViewAction::Bytes(BytesAction::Decoder(action));
         match target {
-            Target::Editor => {
+            UploadTarget::Editor => {
                 self.prompt(Some(Prompt::Import { name: upload.name.clone(), text: text()?.into() }))
             }
-            Target::Snapshot => {
+            UploadTarget::Snapshot => {
                 // A panel or the teacher's tools would cover the viewer.
                 self.change_view(ViewAction::Teach(None));
                 self.effects.push(Effect::OpenSnapshot(upload.file.clone(), false));
             }
-            Target::OtherSnapshot => self.effects.push(Effect::OpenSnapshot(upload.file.clone(), true)),
-            Target::SnapshotConfig => {
+            UploadTarget::OtherSnapshot => self.effects.push(Effect::OpenSnapshot(upload.file.clone(), true)),
+            UploadTarget::SnapshotConfig => {
                 self.change_view(ViewAction::Snapshot(SnapshotAction::Config(text()?.into())))
             }
-            Target::DecoderValue => self.change_view(decoder(DecoderAction::Data(upload.bytes[..].into()))),
-            Target::DecoderConfig => self.change_view(decoder(DecoderAction::Config(text()?))),
-            Target::Cluster => self.post(Request::ImportCluster { bytes: bytes() }),
-            Target::Exercise => self.open_assignment(&text()?),
-            Target::Progress => self.post(Request::ImportProgress { bytes: bytes() }),
-            Target::TeachersCopy => {
+            UploadTarget::DecoderValue => {
+                self.change_view(decoder(DecoderAction::Data(upload.bytes[..].into())))
+            }
+            UploadTarget::DecoderConfig => self.change_view(decoder(DecoderAction::Config(text()?))),
+            UploadTarget::Cluster => self.post(Request::ImportCluster { bytes: bytes() }),
+            UploadTarget::Exercise => self.open_assignment(&text()?),
+            UploadTarget::Progress => self.post(Request::ImportProgress { bytes: bytes() }),
+            UploadTarget::TeachersCopy => {
                 let jobs = documents(&text()?).into_iter().map(|exercise| Job::Parse { exercise }).collect();
                 self.effects.push(Effect::Jobs(jobs, JobPurpose::AddCopy(text()?)));
             }
-            Target::Drafts(add) => self.effects.extend(
+            UploadTarget::Drafts(add) => self.effects.extend(
                 exercises(&text()?).into_iter().map(|(_, text)| Effect::AddDraft(add.clone(), text.into())),
             ),
         }

@@ -14,7 +14,7 @@ use crate::following::command::Followed;
 use crate::following::{self, Awaited, Candidate, Decision, Shown};
 use crate::learn::Guidance;
 use crate::session::{Lifecycle, Session, SessionAction};
-use crate::stepper::{Position, StepperAction};
+use crate::stepper::{StepperAction, StepperPosition};
 use crate::view::{View, ViewAction};
 use crate::views::changes::ChangesAction;
 use crate::views::encryption::EncryptionAction;
@@ -252,7 +252,7 @@ impl Page {
         if let Some(trace) = following::breakpoint(session) {
             // A command to follow an earlier request may still be on its way to the engine.
             self.change_session(SessionAction::Follow(Some(trace)));
-            self.change_view(ViewAction::Stepper(StepperAction::Go(None, Position::Latest)));
+            self.change_view(ViewAction::Stepper(StepperAction::Go(None, StepperPosition::Latest)));
             self.change_view(ViewAction::Stepper(StepperAction::ShowStages(true)));
             self.change_view(ViewAction::Stepper(StepperAction::Play(false)));
         }

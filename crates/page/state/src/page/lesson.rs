@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use protocol::explanation::changes::Scope;
 use protocol::lesson::{
-    ActionKind, ActionStatus, Evidence, Lesson, LessonAction, Mark, Part, Position as Moment, Selection,
-    Step, ViewSelection, ViewTab,
+    ActionKind, ActionStatus, Evidence, Lesson, LessonAction, Mark, Part, Position, Selection, Step,
+    ViewSelection, ViewTab,
 };
 use protocol::query::Stride;
 use protocol::view::Breakpoint;
@@ -14,13 +14,13 @@ use protocol::{Input, Run, ViewKind};
 
 use super::commands::Pace;
 use super::{Before, Page};
-use crate::frame::step::{self, Offer, Replay};
+use crate::frame::step::{self, Offer, StepReplay};
 use crate::frame::teaching::Teaching;
 use crate::highlight::HighlightAction;
 use crate::learn::course::Next;
 use crate::ptr::Ptr;
 use crate::session::{Session, SessionAction};
-use crate::stepper::{Position, StepperAction};
+use crate::stepper::{StepperAction, StepperPosition};
 use crate::view::frame::{FrameAction, Tab};
 use crate::view::{View, ViewAction};
 use crate::views::changes::ChangesAction;
@@ -44,9 +44,9 @@ pub enum LessonIntent {
     /// Returns to the start of the step.
     Restart,
     /// Undoes what followed a moment of the attempt, and turns to its step.
-    GoBack(Moment),
+    GoBack(Position),
     /// Shows the step's sequence again.
-    Replay(Replay),
+    Replay(StepReplay),
     /// Does what the button of the current action offers.
     Take(Offer),
     /// Sends the inputs of a button that replaces typing on a phone: saves its files, and types its commands.
@@ -70,7 +70,7 @@ pub(super) struct Waits {
 #[derive(Default)]
 pub(super) struct Opening<'a> {
     /// Set for a new step, which drops the selections of the one before and starts here in any request.
-    pub start: Option<Position>,
+    pub start: Option<StepperPosition>,
     /// The view to return to.
     pub kind: Option<ViewKind>,
     pub views: Vec<&'a ViewSelection>,
@@ -115,17 +115,17 @@ impl Page {
             }
             LessonIntent::Restart => {
                 step.into_iter()
-                    .for_each(|step| self.undo_to(Moment { event: step.event, inputs: step.inputs }));
+                    .for_each(|step| self.undo_to(Position { event: step.event, inputs: step.inputs }));
                 self.lesson_waits.is_restarting = true;
                 self.show_restarted(step);
             }
-            LessonIntent::GoBack(moment) => {
-                self.undo_to(moment);
-                self.change_view(go_to(step::step_at(&lesson, moment)));
+            LessonIntent::GoBack(position) => {
+                self.undo_to(position);
+                self.change_view(go_to(step::step_at(&lesson, position)));
             }
-            LessonIntent::Replay(Replay::Playback) => self.play_from_start(),
-            LessonIntent::Replay(ref replay @ Replay::Rerun(moment, ref inputs)) => {
-                self.undo_to(moment);
+            LessonIntent::Replay(StepReplay::Playback) => self.play_from_start(),
+            LessonIntent::Replay(ref replay @ StepReplay::Rerun(position, ref inputs)) => {
+                self.undo_to(position);
                 inputs.iter().for_each(|input| self.input(input.clone()));
                 if replay.is_wait() {
                     let is_met = |action: &protocol::lesson::Action| action.status == ActionStatus::Met;
@@ -171,7 +171,7 @@ impl Page {
         self.run(Run::Go { speed });
     }
 
-    fn undo_to(&mut self, Moment { event, inputs }: Moment) {
+    fn undo_to(&mut self, Position { event, inputs }: Position) {
         self.post(Request::Undo { event, inputs });
         self.run(Run::Go { speed: 1000 });
     }
@@ -231,7 +231,7 @@ impl Page {
             self.change_frame(FrameAction::NewStep);
             self.change_frame(FrameAction::Needs(step::needs(step)));
             self.change_frame(FrameAction::Show(Tab::Terminal(1)));
-            opening.start = Some(Position::Move(0, Stride::Phase));
+            opening.start = Some(StepperPosition::Move(0, Stride::Phase));
             opening.views.push(&own_view);
         }
         let action =

@@ -17,7 +17,7 @@ use crate::learn::course::CourseAction;
 use crate::ptr::Ptr;
 use crate::session::SessionAction;
 use crate::stepper::StepperAction;
-use crate::teach::editor::Draft;
+use crate::teach::editor::OpenDraft;
 use crate::teach::{JobError, results};
 use crate::view::ViewAction;
 use crate::view::snapshot::SnapshotAction;
@@ -48,7 +48,7 @@ messages! {
     /// The user has closed a notice or chosen a command, or there is something to report.
     Session(SessionAction),
     /// The teacher has added or selected results.
-    Results(results::Action),
+    Results(results::ResultsAction),
     /// The user changes the cluster.
     Input(Input),
     /// The user asks the cluster's worker for something.
@@ -76,7 +76,7 @@ messages! {
     /// The worker of the open database file has news.
     Snapshot(SnapshotMessage),
     /// An effect has its result.
-    Reply(Reply),
+    EffectResult(EffectResult),
 }
 
 /// Declares that a type is a message, by way of the variant of another that wraps it.
@@ -101,7 +101,7 @@ wrapped_messages! {
 
 /// The result of the [`super::Effect`] of the same name, with the arguments that say what it was for.
 #[derive(Debug, PartialEq)]
-pub enum Reply {
+pub enum EffectResult {
     /// The terminal is at its prompt.
     Prompt(TypedLine),
     /// The answers.
@@ -117,7 +117,7 @@ pub enum Reply {
     /// The draft had this text when the timer for its validation was set.
     Validate(String),
     /// The timer for restarting the preview was set for this draft.
-    RestartPreview(Draft),
+    RestartPreview(OpenDraft),
 }
 
 impl Page {
@@ -140,23 +140,23 @@ impl Page {
             Message::Editor(intent) => self.act_on_editor(intent),
             Message::Worker(messages) => messages.into_iter().for_each(|message| self.receive(message)),
             Message::Snapshot(message) => self.receive_from_snapshot(message),
-            Message::Reply(reply) => self.reply(reply),
+            Message::EffectResult(result) => self.finish_effect(result),
         }
     }
 
-    fn reply(&mut self, reply: Reply) {
-        match reply {
-            Reply::Prompt(line) => self.type_at_prompt(line),
-            Reply::Catalog(catalog) => self.session_mut().course.catalog = Some(catalog),
-            Reply::Lessons(files, purpose) => {
+    fn finish_effect(&mut self, result: EffectResult) {
+        match result {
+            EffectResult::Prompt(line) => self.type_at_prompt(line),
+            EffectResult::Catalog(catalog) => self.session_mut().course.catalog = Some(catalog),
+            EffectResult::Lessons(files, purpose) => {
                 self.change_session(SessionAction::Course(CourseAction::BuiltIn(files)));
                 self.use_lessons(purpose);
             }
-            Reply::Unpacked(text, link) => self.open_unpacked(text, &link),
-            Reply::Library(library, is_stored) => self.set_library(library, is_stored),
-            Reply::Jobs(outcomes, purpose) => self.finish_jobs(outcomes, purpose),
-            Reply::Validate(text) => self.validate(text),
-            Reply::RestartPreview(draft) => self.restart_outdated_preview(&draft),
+            EffectResult::Unpacked(text, link) => self.open_unpacked(text, &link),
+            EffectResult::Library(library, is_stored) => self.set_library(library, is_stored),
+            EffectResult::Jobs(outcomes, purpose) => self.finish_jobs(outcomes, purpose),
+            EffectResult::Validate(text) => self.validate(text),
+            EffectResult::RestartPreview(draft) => self.restart_outdated_preview(&draft),
         }
     }
 
@@ -167,7 +167,7 @@ impl Page {
             JobPurpose::List(assignments, lang) => self.list_assigned(&assignments, lang, only()),
             JobPurpose::Present(script, origin) => self.prepared(script, origin, only()),
             JobPurpose::Grade(file, exercises) => {
-                self.change_results(results::Action::Graded(file, only(), exercises))
+                self.change_results(results::ResultsAction::Graded(file, only(), exercises))
             }
             JobPurpose::AddCopy(file) => self.add_copy(file, outcomes),
             JobPurpose::Validate(text) => self.validated(text, false, only()),

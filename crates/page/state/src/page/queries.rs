@@ -12,7 +12,7 @@ use super::{Before, Effect, Page};
 use crate::following::command::Followed;
 use crate::inspected;
 use crate::ptr::Ptr;
-use crate::query::{COMMAND_ROWS, Origin};
+use crate::query::{COMMAND_ROWS, QueryOrigin};
 use crate::session::{Session, SessionAction};
 use crate::view::View;
 
@@ -91,7 +91,7 @@ impl Page {
             Some(AnyQuery::Replication(query)) => SessionAction::Replication(found(query, result)),
             Some(AnyQuery::Messages(query)) => SessionAction::Messages(found(query, result)),
             Some(AnyQuery::Scenario(query)) => SessionAction::Turn(found(query, result)),
-            _ => return self.effects.push(Effect::Deliver(Origin::Cluster, id, result)),
+            _ => return self.effects.push(Effect::Deliver(QueryOrigin::Cluster, id, result)),
         };
         self.change_session(action);
     }

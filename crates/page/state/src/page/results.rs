@@ -11,16 +11,16 @@ use crate::components::notice::Topic;
 use crate::ptr::Ptr;
 use crate::session::SessionAction;
 use crate::teach::library::LibraryChange;
-use crate::teach::results::Action;
+use crate::teach::results::ResultsAction;
 use crate::teach::{JobError, Replaying, TeachTab, problems};
 use crate::view::ViewAction;
 
 impl Page {
-    pub(super) fn change_results(&mut self, action: Action) {
+    pub(super) fn change_results(&mut self, action: ResultsAction) {
         match action {
             // This or another tab may have handed out an exercise since the last files were added.
-            Action::Add(_) => self.effects.push(Effect::Library(None)),
-            Action::Clear => self.effects.push(Effect::ClearClass),
+            ResultsAction::Add(_) => self.effects.push(Effect::Library(None)),
+            ResultsAction::Clear => self.effects.push(Effect::ClearClass),
             _ => {}
         }
         let results = &mut self.session_mut().teach.results;
@@ -39,7 +39,7 @@ impl Page {
 
     pub(super) fn set_library(&mut self, library: Vec<String>, is_stored: bool) {
         self.session_mut().teach.is_library_stored = is_stored;
-        self.change_results(Action::Library(library));
+        self.change_results(ResultsAction::Library(library));
         if !self.session.teach.results.unqueued().is_empty() {
             self.with_lessons(LessonUse::Grade);
         }
@@ -50,7 +50,7 @@ impl Page {
         let (results, built_in) = (self.session.teach.results.clone(), self.session.course.built_in.to_vec());
         let (exercises, files) =
             (Rc::new(MarkingSchemes { assigned: results.library.clone(), built_in }), results.unqueued());
-        self.change_results(Action::Queued(files.iter().map(|file| file.id).collect()));
+        self.change_results(ResultsAction::Queued(files.iter().map(|file| file.id).collect()));
         for file in files {
             let lang = self.view.environment.lesson_lang();
             let job = Job::Grade { file: file.bytes.to_vec(), exercises: (*exercises).clone(), lang };

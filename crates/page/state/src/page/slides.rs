@@ -13,8 +13,8 @@ use crate::components::notice::Topic;
 use crate::learn::{LessonSource, LinkedLesson};
 use crate::ptr::Ptr;
 use crate::session::{Session, SessionAction};
-use crate::stepper::Position;
-use crate::teach::slides::{Motion, Origin, Show, SlideAction};
+use crate::stepper::StepperPosition;
+use crate::teach::slides::{Motion, Show, ShowOrigin, SlideAction};
 use crate::teach::{JobError, TeachTab, problems};
 use crate::view::frame::FrameAction;
 use crate::view::{ClusterView, View, ViewAction};
@@ -37,9 +37,9 @@ pub enum SlideIntent {
 impl Page {
     pub(super) fn act_on_slides(&mut self, intent: SlideIntent) {
         match intent {
-            SlideIntent::Start(script, tab) => self.prepare(script, Origin::Teach(tab)),
+            SlideIntent::Start(script, tab) => self.prepare(script, ShowOrigin::Teach(tab)),
             SlideIntent::StartLesson(id) => {
-                self.with_lessons(LessonUse::Present(id, Origin::Teach(TeachTab::Present)))
+                self.with_lessons(LessonUse::Present(id, ShowOrigin::Teach(TeachTab::Present)))
             }
             SlideIntent::Forward => self.change_session(SessionAction::Slides(SlideAction::Forward)),
             SlideIntent::Back => self.change_session(SessionAction::Slides(SlideAction::Back)),
@@ -49,7 +49,7 @@ impl Page {
 
     /// Enters presenter mode, and has the script divided into slides. A browser grants the full screen only at a click,
     /// so the mode does not wait for them.
-    pub(super) fn prepare(&mut self, script: Script, origin: Origin) {
+    pub(super) fn prepare(&mut self, script: Script, origin: ShowOrigin) {
         let job = Job::Present { script: script.clone(), lang: self.view.environment.lesson_lang() };
         let script = Ptr::new(script);
         self.change_session(SessionAction::Slides(SlideAction::Prepare(script.clone(), origin.clone())));
@@ -60,7 +60,7 @@ impl Page {
     pub(super) fn prepared(
         &mut self,
         script: Ptr<Script>,
-        origin: Origin,
+        origin: ShowOrigin,
         outcome: Result<JobResult, JobError>,
     ) {
         let prepared = |deck| SessionAction::Slides(SlideAction::Prepared(script, deck));
@@ -72,7 +72,7 @@ impl Page {
         };
         self.change_session(prepared(None));
         self.notify(topic, detail);
-        if let Origin::Teach(tab) = origin {
+        if let ShowOrigin::Teach(tab) = origin {
             self.change_view(ViewAction::Teach(Some(tab)));
         }
     }
@@ -81,15 +81,15 @@ impl Page {
         let Some(origin) = self.session.slides.show.as_ref().map(|show| show.origin.clone()) else { return };
         self.change_frame(FrameAction::Present(false));
         match &origin {
-            Origin::Lesson(id, _) => {
+            ShowOrigin::Lesson(id, _) => {
                 let source = LessonSource::Id(id.clone());
                 self.open_link(LinkedLesson { source, is_shared: false, is_presented: false });
             }
             // The editor starts its preview.
-            Origin::Teach(TeachTab::Editor) => {}
-            Origin::Teach(_) | Origin::Link => self.request(Request::LeaveGuest),
+            ShowOrigin::Teach(TeachTab::Editor) => {}
+            ShowOrigin::Teach(_) | ShowOrigin::Link => self.request(Request::LeaveGuest),
         }
-        if let Origin::Teach(tab) = origin {
+        if let ShowOrigin::Teach(tab) = origin {
             self.change_view(ViewAction::Teach(Some(tab)));
         }
     }
@@ -127,7 +127,7 @@ impl Page {
         let id = self.session.lesson.as_ref().map(|lesson| lesson.about.id.clone());
         self.change_view(ViewAction::LessonStep(id.map(|id| (id, usize::from(slide.step)))));
         let start =
-            earlier.last().is_none_or(|before| before.step != slide.step).then_some(Position::Opening);
+            earlier.last().is_none_or(|before| before.step != slide.step).then_some(StepperPosition::Opening);
         // The teacher may have looked at another view.
         let named =
             earlier.iter().flat_map(|slide| slide.views.iter().chain(slide.evidence.iter().map(|e| &e.view)));
@@ -152,12 +152,12 @@ impl Page {
     /// Acts on the start and the end of presenter mode. It presents a lesson that runs or starts. A presentation's
     /// cluster runs while the mode is off, and returns to its slide with it.
     pub(super) fn follow_presenter_mode(&mut self, before: &Before) {
-        fn script<'a>(session: &'a Session, view: &View) -> Option<(&'a String, Origin)> {
+        fn script<'a>(session: &'a Session, view: &View) -> Option<(&'a String, ShowOrigin)> {
             let lesson = session
                 .lesson
                 .as_ref()
                 .filter(|_| view.frame.presenting && session.kind == ClusterKind::Lesson)?;
-            let origin = Origin::Lesson(lesson.about.id.clone(), view.step_being_read(lesson));
+            let origin = ShowOrigin::Lesson(lesson.about.id.clone(), view.step_being_read(lesson));
             Some((session.course.running_text(&lesson.about.id)?, origin))
         }
         let (session, is_on) = (self.session.clone(), self.view.frame.presenting);

@@ -11,7 +11,7 @@ use crate::frame::transport::primary::Primary;
 use crate::frame::transport::{self, NextObject};
 use crate::scenario::ScenarioAction;
 use crate::session::SessionAction;
-use crate::stepper::{Position, StepperAction};
+use crate::stepper::{StepperAction, StepperPosition};
 use crate::view::ViewAction;
 use crate::view::frame::FrameAction;
 use crate::views::changes::ChangesAction;
@@ -62,7 +62,7 @@ pub enum SteppingIntent {
     /// Rewinds to when a revision was the newest. Until then, or if the history does not reach it, only Keys shows it.
     RewindToRevision(i64),
     /// Follows a request, and shows this position in it.
-    Select(TraceId, Position),
+    Select(TraceId, StepperPosition),
     /// Shows a write's request in Overview, from its first phase.
     StepThrough(TraceId),
     /// Skips the rest of the followed request, and starts on the one for the command's next object.
@@ -194,12 +194,12 @@ impl Page {
         }
     }
 
-    fn show_position(&mut self, position: Position) {
+    fn show_position(&mut self, position: StepperPosition) {
         self.change_stepper(StepperAction::Go(self.session.trace(), position));
     }
 
     fn show_latest(&mut self) {
-        self.change_stepper(StepperAction::Go(None, Position::Latest));
+        self.change_stepper(StepperAction::Go(None, StepperPosition::Latest));
     }
 
     fn select_write(&mut self, id: Option<u64>) {
@@ -229,7 +229,7 @@ impl Page {
         if path.steps.finished && index == path.steps.passed.len() {
             return;
         }
-        self.show_position(Position::Move(index, stride));
+        self.show_position(StepperPosition::Move(index, stride));
         // During a rewind the page still has the later steps. The engine does not run if it has passed this one.
         if path.steps.landing(index, stride).is_none() || self.session.paused() && !path.steps.finished {
             self.run(Run::UntilStep { index, stride });
@@ -248,13 +248,13 @@ impl Page {
         } else if let Some(index) = transport::previous_step(&session, &view) {
             self.back_to(index, view.stepper.stride);
         } else if transport::returns_to_client(&session, &view) {
-            self.show_position(Position::Phase(Phase::Client));
+            self.show_position(StepperPosition::Phase(Phase::Client));
         }
     }
 
     /// Moves to an earlier step. The cluster is rewound with it if it is paused in the middle of the request.
     fn back_to(&mut self, index: usize, stride: Stride) {
-        self.show_position(Position::Move(index, stride));
+        self.show_position(StepperPosition::Move(index, stride));
         let (session, steps) = (&self.session, &self.session.path.steps);
         // A watch event can pass its stages before the response, although they are later steps.
         let event = steps.passed.iter().take(index + 1).map(|step| step.event).max();
@@ -275,7 +275,7 @@ impl Page {
                 self.next();
             }
         } else if starts && transport::is_at_end(&session, &view) {
-            self.show_position(Position::Move(0, view.stepper.stride));
+            self.show_position(StepperPosition::Move(0, view.stepper.stride));
         }
         self.change_stepper(StepperAction::Play(starts));
     }
@@ -284,7 +284,7 @@ impl Page {
     pub(super) fn play_from_start(&mut self) {
         match transport::write_cursor(&self.view) {
             Some(writes) => self.select_write(writes.first),
-            None => self.show_position(Position::Move(0, self.view.stepper.stride)),
+            None => self.show_position(StepperPosition::Move(0, self.view.stepper.stride)),
         }
         self.change_frame(FrameAction::ShowTransport);
         self.change_stepper(StepperAction::Play(true));

@@ -21,8 +21,8 @@ use crate::fixtures;
 use crate::learn::catalog::{Answer, Catalog};
 use crate::learn::{Launch, LearnPage, LessonSource};
 use crate::ptr::Ptr;
-use crate::session::{Lifecycle, Response};
-use crate::stepper::Position;
+use crate::session::{EngineResponse, Lifecycle};
+use crate::stepper::StepperPosition;
 use crate::teach::TeachTab;
 use crate::view::Panel;
 use crate::views::keys::KeysAction;
@@ -61,12 +61,14 @@ fn running(kind: ClusterKind) -> Page {
 }
 
 /// Returns a response at an event and a revision with the same number, in a timeline that has reached 9.
-fn response(cause: Cause, event: u64) -> Response {
+fn response(cause: Cause, event: u64) -> EngineResponse {
     let progress = RunProgress { event, revision: event, ..RunProgress::default() };
-    Response { cause, progress, newest: 9, replayed_at: None, start: None, events: Vec::new() }
+    EngineResponse { cause, progress, newest: 9, replayed_at: None, start: None, events: Vec::new() }
 }
 
-fn encoded(Response { cause, progress, newest, replayed_at, start, events }: Response) -> worker::Message {
+fn encoded(
+    EngineResponse { cause, progress, newest, replayed_at, start, events }: EngineResponse,
+) -> worker::Message {
     let bytes = [&protocol::host::head(&progress)[..], &protocol::encode(&events)].concat().into();
     worker::Message::Response(worker::Response { bytes, cause, newest, sequence: 0, replayed_at, start })
 }
@@ -85,7 +87,7 @@ impl Page {
         self.tell(vec![message])
     }
 
-    fn respond(&mut self, response: Response) -> Vec<Effect> {
+    fn respond(&mut self, response: EngineResponse) -> Vec<Effect> {
         self.tell(SessionAction::Response(response))
     }
 
@@ -96,20 +98,21 @@ impl Page {
         Event::QueryResult { id: *id, result: NowQuery {}.found(now.clone()) }
     }
 
-    fn respond_with(&mut self, mut response: Response, now: Now) -> Vec<Effect> {
+    fn respond_with(&mut self, mut response: EngineResponse, now: Now) -> Vec<Effect> {
         response.events.push(self.result(&now));
         self.hear(encoded(response))
     }
 
     fn start(&mut self, kind: ClusterKind) -> Vec<Effect> {
         let start = Some(Box::new(Start { kind, ..Start::default() }));
-        self.respond(Response { start, ..response(Cause::Started, 9) })
+        self.respond(EngineResponse { start, ..response(Cause::Started, 9) })
     }
 
     /// Starts a cluster and replays a command in it, as the worker does.
     fn replay(&mut self, start: Start) -> Vec<Effect> {
-        let replayed = Response { replayed_at: Some(3), events: vec![busy(1)], ..response(Cause::Update, 9) };
-        let first = Response { start: Some(Box::new(start)), ..response(Cause::Replaying, 0) };
+        let replayed =
+            EngineResponse { replayed_at: Some(3), events: vec![busy(1)], ..response(Cause::Update, 9) };
+        let first = EngineResponse { start: Some(Box::new(start)), ..response(Cause::Replaying, 0) };
         [first, response(Cause::Rewound, 9), replayed].into_iter().flat_map(|r| self.respond(r)).collect()
     }
 
@@ -164,7 +167,7 @@ fn a_link_opens_where_its_sender_was() {
         assert_eq!((effects.first(), effects.contains(&GO)), (Some(&follow(7)), !paused));
         assert_eq!(page.session.following.trace, Some(7));
         let position = page.view.stepper.position(&fixtures::path(&fixtures::GET, None));
-        assert_eq!(position, Position::Phase(Phase::Route));
+        assert_eq!(position, StepperPosition::Phase(Phase::Route));
     }
 }
 
@@ -175,7 +178,7 @@ fn an_answer_shows_its_evidence_until_the_user_enters_a_command() {
     page.replay(Start { kind: ClusterKind::Link, answer: Some("a".into()), evidence, ..Start::default() });
     let has_evidence = |page: &Page| page.session.scenario.as_ref().map(|s| s.evidence.is_some());
     assert_eq!(has_evidence(&page), Some(true));
-    page.respond(Response { events: vec![busy(2)], ..response(Cause::Update, 9) });
+    page.respond(EngineResponse { events: vec![busy(2)], ..response(Cause::Update, 9) });
     assert_eq!(has_evidence(&page), Some(false));
     page.start(ClusterKind::Own);
     assert_eq!(has_evidence(&page), None);
@@ -264,7 +267,7 @@ fn a_guest_that_fails_during_its_replay_gives_way_to_the_users_cluster() {
     let mut page = linked(Some(link));
     page.type_text("mine");
     let start = Some(Box::new(Start { kind: ClusterKind::Lesson, ..Start::default() }));
-    page.respond(Response { start, ..response(Cause::Replaying, 0) });
+    page.respond(EngineResponse { start, ..response(Cause::Replaying, 0) });
     assert_eq!(page.start(ClusterKind::Own), [GO]);
     assert!(page.session.saves_terminals() && page.view.editor.doc.edited);
 }
@@ -306,7 +309,7 @@ fn settings_are_sent_when_they_change_and_whenever_the_engine_has_lost_them() {
     assert_eq!(selected(&mut page, ViewAction::ApiServer(1).into()), Some(1));
     for (cause, expected) in [(Cause::Update, None), (Cause::Rewound, Some(1)), (Cause::Started, Some(0))] {
         let start = (cause == Cause::Started).then(Box::default);
-        let response = SessionAction::Response(Response { start, ..response(cause, 5) });
+        let response = SessionAction::Response(EngineResponse { start, ..response(cause, 5) });
         assert_eq!(selected(&mut page, response.into()), expected);
     }
 }
@@ -323,7 +326,7 @@ fn the_document_of_a_command_stays_open_until_it_ends_in_the_present() {
         (Cause::Update, 9, vec![prompt()], "saved"),
         (Cause::Rewound, 9, vec![busy(1), edit(), prompt()], "saved"),
     ] {
-        page.respond(Response { events, ..response(cause, event) });
+        page.respond(EngineResponse { events, ..response(cause, event) });
         assert_eq!(page.text(), text);
     }
 }
@@ -354,8 +357,8 @@ fn a_link_to_an_answer_starts_its_scenario_or_else_opens_its_article() {
         };
         let launch = Launch::Scenario { answer: "a".into(), keep_running: true };
         assert_eq!(page.tell(ViewAction::Launch(Some(launch))), [Effect::Catalog(i18n::Lang::En)]);
-        let effects =
-            page.tell(Reply::Catalog(Ptr::new(Catalog { answers: vec![answer], lessons: Vec::new() })));
+        let effects = page
+            .tell(EffectResult::Catalog(Ptr::new(Catalog { answers: vec![answer], lessons: Vec::new() })));
         let start =
             Effect::Post(Request::StartScenario { answer: "a".into(), text: "b".into(), keep_edited: true });
         (effects.contains(&start), page.view.learn.clone())
@@ -380,9 +383,9 @@ fn an_opened_exercise_is_assigned_only_if_it_is_valid() {
             is_shared: true,
             is_presented: false,
         };
-        let mut effects = page.tell(Reply::Unpacked(Some("id: a".into()), link));
+        let mut effects = page.tell(EffectResult::Unpacked(Some("id: a".into()), link));
         let Some(Effect::Jobs(_, purpose)) = effects.pop() else { panic!("{effects:?}") };
-        let effects = page.tell(Reply::Jobs(vec![Ok(JobResult::Summarize(vec![about]))], purpose));
+        let effects = page.tell(EffectResult::Jobs(vec![Ok(JobResult::Summarize(vec![about]))], purpose));
         let starts = effects.iter().any(|effect| matches!(effect, Effect::Post(Request::StartLesson { .. })));
         assert_eq!((starts, page.session.notices.list.is_empty()), (is_valid, is_valid));
     }
@@ -442,7 +445,7 @@ fn an_awaited_command_is_judged_only_with_the_query_results_of_its_response() {
         page.tell(SessionAction::Await(Some((1, false))));
         let events = vec![busy(1), Event::Prompt { term: 1, prompt: String::new(), more: false }];
         let (response, now) =
-            (Response { events, ..response(Cause::Update, 9) }, Now { trace, ..Now::default() });
+            (EngineResponse { events, ..response(Cause::Update, 9) }, Now { trace, ..Now::default() });
         assert_eq!((page.respond_with(response, now), page.session.following.awaited), (effects, None));
     }
 }
@@ -452,7 +455,7 @@ fn an_action_on_a_member_becomes_its_faults() {
     use protocol::Fault;
     use protocol::query::{Cluster, Member};
 
-    use crate::views::raft::faults::Action;
+    use crate::views::raft::faults::MemberAction;
 
     let mut page = running(ClusterKind::Own);
     let member = |id| Member { name: format!("m{id}"), id, ..Member::default() };
@@ -461,7 +464,7 @@ fn an_action_on_a_member_becomes_its_faults() {
     let mut act = |name: &str, action| page.tell(ClusterIntent::Member(name.into(), action));
     let input = |fault| input(Input::Fault(fault));
     let cut = |to: &str| input(Fault::Cut { from: "m2".into(), to: to.into(), both: true });
-    assert_eq!(act("m2", Action::Isolate), [cut("m1"), cut("m3")]);
-    assert_eq!(act("default", Action::Crash), []);
-    assert_eq!(act("m1", Action::Restart), [input(Fault::Restart { process: "m1".into() })]);
+    assert_eq!(act("m2", MemberAction::Isolate), [cut("m1"), cut("m3")]);
+    assert_eq!(act("default", MemberAction::Crash), []);
+    assert_eq!(act("m1", MemberAction::Restart), [input(Fault::Restart { process: "m1".into() })]);
 }

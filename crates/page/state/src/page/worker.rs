@@ -4,13 +4,13 @@ use protocol::Event;
 use protocol::snapshot::{self, Reply};
 use protocol::worker::{Cause, Message, NoticeKind, Response, SnapshotMessage};
 
-use super::{Before, Effect, LessonUse, Link, Page, TerminalEffect};
+use super::{Before, Effect, LessonUse, LinkTarget, Page, TerminalEffect};
 use crate::components::notice::Topic;
-use crate::query::Origin;
+use crate::query::QueryOrigin;
 use crate::session::{self, SessionAction};
 use crate::teach::recording::Recording;
 use crate::view::ViewAction;
-use crate::view::snapshot::{SnapshotAction, Status, Work};
+use crate::view::snapshot::{FileStatus, SnapshotAction, Work};
 
 impl Page {
     pub(super) fn receive(&mut self, message: Message) {
@@ -30,7 +30,9 @@ impl Page {
             Message::File { name, bytes } => {
                 return self.effects.push(Effect::Download(name, bytes.into_vec()));
             }
-            Message::ShareLink { payload } => return self.effects.push(Effect::Copy(Link::Cluster(payload))),
+            Message::ShareLink { payload } => {
+                return self.effects.push(Effect::Copy(LinkTarget::Cluster(payload)));
+            }
             Message::ShareLesson { boot } => {
                 let text = protocol::decode::<protocol::host::Boot>(&boot).ok().and_then(|boot| boot.lesson);
                 return text.into_iter().for_each(|text| self.with_lessons(LessonUse::Share(text)));
@@ -68,7 +70,7 @@ impl Page {
             self.terminals(TerminalEffect::Output(sequence, events.clone()));
         }
         self.record(|recording| recording.deliver(cause, &progress, &events));
-        let response = session::Response { cause, progress, newest, replayed_at, start, events };
+        let response = session::EngineResponse { cause, progress, newest, replayed_at, start, events };
         self.change_session(SessionAction::Response(response));
         // The results follow, because a cluster's first response resets the session.
         for event in results {
@@ -109,7 +111,7 @@ impl Page {
                 }
                 Ok(Reply::Configure(result)) => SnapshotAction::ConfigError(result.err()),
                 Ok(Reply::Query { id, result }) => {
-                    return self.effects.push(Effect::Deliver(Origin::File, id, result));
+                    return self.effects.push(Effect::Deliver(QueryOrigin::File, id, result));
                 }
                 Ok(Reply::Export(Ok((name, yaml)))) => {
                     return self.effects.push(Effect::Download(name, yaml.into()));
@@ -123,8 +125,8 @@ impl Page {
 
     /// Terminates the worker of a file that has been closed.
     pub(super) fn close_snapshot(&mut self, before: &Before) {
-        if self.view.cluster.snapshot.status == Status::Closed
-            && before.view.cluster.snapshot.status != Status::Closed
+        if self.view.cluster.snapshot.status == FileStatus::Closed
+            && before.view.cluster.snapshot.status != FileStatus::Closed
         {
             self.effects.push(Effect::Snapshot(None));
         }

@@ -17,7 +17,7 @@ use crate::view::View;
 
 /// Where a query is evaluated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Origin {
+pub enum QueryOrigin {
     /// The running cluster, which sends a result whenever it changes.
     Cluster,
     /// The open database file, which responds once.
@@ -69,7 +69,7 @@ struct Observer {
 }
 
 struct Subscription {
-    origin: Origin,
+    origin: QueryOrigin,
     query: AnyQuery,
     /// Decodes a result as the type that belongs to the query.
     decode: fn(QueryResult) -> Erased,
@@ -142,7 +142,7 @@ impl Registry {
     /// Returns the subscription for a query, and creates it if there is none.
     fn subscription(&mut self, query: AnyQuery, decode: fn(QueryResult) -> Erased) -> SubscriptionId {
         let of_file = self.context.shows_file && snapshot::supports(&query);
-        let origin = if of_file { Origin::File } else { Origin::Cluster };
+        let origin = if of_file { QueryOrigin::File } else { QueryOrigin::Cluster };
         if let Some((id, _)) = self.subscriptions.iter().find(|(_, s)| s.origin == origin && s.query == query)
         {
             return *id;
@@ -165,7 +165,8 @@ impl Registry {
             None => self.file_query = None,
         }
         for subscription in self.subscriptions.values_mut() {
-            subscription.sent &= !if subscription.origin == Origin::File { configured } else { replaced };
+            subscription.sent &=
+                !if subscription.origin == QueryOrigin::File { configured } else { replaced };
             if new.cluster_number != old.cluster_number {
                 (subscription.result, subscription.sent) = (QueryState::Loading, false);
             }
@@ -179,7 +180,7 @@ impl Registry {
     }
 
     /// Delivers a result to its observers. One that nobody is waiting for is dropped.
-    pub fn receive(&mut self, origin: Origin, id: SubscriptionId, result: QueryResult) {
+    pub fn receive(&mut self, origin: QueryOrigin, id: SubscriptionId, result: QueryResult) {
         self.file_query.take_if(|pending| *pending == id);
         let Some(subscription) = self.subscriptions.get_mut(&id).filter(|s| s.origin == origin) else {
             return;
@@ -196,7 +197,7 @@ impl Registry {
         let mut messages = mem::take(&mut self.outbox);
         self.subscriptions.retain(|&id, subscription| {
             let observed = self.observers.values().any(|observer| observer.subscription == Some(id));
-            if !observed && subscription.origin == Origin::Cluster {
+            if !observed && subscription.origin == QueryOrigin::Cluster {
                 messages.push(Outgoing::Cluster(Command::Unsubscribe { id }));
             }
             observed
@@ -204,14 +205,14 @@ impl Registry {
         for (&id, subscription) in self.subscriptions.iter_mut().filter(|(_, s)| !s.sent) {
             let query = subscription.query.clone();
             messages.push(match subscription.origin {
-                Origin::Cluster if self.context.has_cluster => {
+                QueryOrigin::Cluster if self.context.has_cluster => {
                     Outgoing::Cluster(Command::Subscribe { id, query })
                 }
-                Origin::File if self.file_query.is_none() => {
+                QueryOrigin::File if self.file_query.is_none() => {
                     self.file_query = Some(id);
                     Outgoing::File(snapshot::Request::Query { id, query })
                 }
-                Origin::Cluster | Origin::File => continue,
+                QueryOrigin::Cluster | QueryOrigin::File => continue,
             });
             subscription.sent = true;
         }

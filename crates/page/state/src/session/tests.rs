@@ -6,7 +6,7 @@ use super::*;
 fn response(cause: Cause, event: u64, events: Vec<Event>) -> SessionAction {
     let progress = RunProgress { event, ..RunProgress::default() };
     let start = matches!(cause, Cause::Started | Cause::Replaying).then(Box::default);
-    SessionAction::Response(Response { cause, progress, newest: 9, replayed_at: None, start, events })
+    SessionAction::Response(EngineResponse { cause, progress, newest: 9, replayed_at: None, start, events })
 }
 
 fn running() -> Rc<Session> {

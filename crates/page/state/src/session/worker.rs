@@ -8,7 +8,7 @@ use protocol::{Command, Event, Input, Replacement};
 
 use super::terminals::EditRequest;
 use super::{
-    AnswerScenario, EngineDownload, Following, Fork, Lifecycle, Persistence, Response, Session, Share,
+    AnswerScenario, EngineDownload, EngineResponse, Following, Fork, Lifecycle, Persistence, Session, Share,
     Timeline,
 };
 use crate::components::notice::{Notices, Topic};
@@ -46,7 +46,7 @@ impl Session {
 
     pub(super) fn respond(
         &mut self,
-        Response { cause, progress, newest, replayed_at, start, events }: Response,
+        EngineResponse { cause, progress, newest, replayed_at, start, events }: EngineResponse,
     ) {
         if let Some(start) = start {
             *self = self.next_cluster(*start, progress.event);

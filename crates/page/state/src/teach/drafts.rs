@@ -37,7 +37,7 @@ pub struct Drafts {
 }
 
 /// A change to the [`Drafts`].
-pub enum Action {
+pub enum DraftsAction {
     /// Adds a draft with this text, and opens it.
     Add(String),
     /// Opens the draft with this index.
@@ -67,19 +67,19 @@ impl Drafts {
     }
 
     /// Applies an action, and merges the result with what other tabs have stored.
-    pub fn apply(&mut self, action: Action, store: &mut impl Store) {
+    pub fn apply(&mut self, action: DraftsAction, store: &mut impl Store) {
         match action {
-            Action::Add(text) => {
+            DraftsAction::Add(text) => {
                 self.open = self.list.len();
                 self.list.push(Draft { key: store.new_key(), text });
             }
-            Action::Open(index) => (self.open, self.forked) = (index, false),
-            Action::Edit(text) if self.current().is_some() => self.list[self.open].text = text,
-            Action::Delete if self.current().is_some() => {
+            DraftsAction::Open(index) => (self.open, self.forked) = (index, false),
+            DraftsAction::Edit(text) if self.current().is_some() => self.list[self.open].text = text,
+            DraftsAction::Delete if self.current().is_some() => {
                 self.list.remove(self.open);
                 self.open = self.open.saturating_sub(1);
             }
-            Action::Edit(_) | Action::Delete | Action::Refresh => {}
+            DraftsAction::Edit(_) | DraftsAction::Delete | DraftsAction::Refresh => {}
         }
         self.merge(store);
     }
@@ -132,12 +132,12 @@ mod tests {
 
     fn two_tabs() -> (Memory, Drafts, Drafts) {
         let (mut store, mut tab) = (Memory::default(), Drafts::default());
-        tab.apply(Action::Add("a".into()), &mut store);
+        tab.apply(DraftsAction::Add("a".into()), &mut store);
         (store, tab.clone(), tab)
     }
 
-    fn edit(text: &str) -> Action {
-        Action::Edit(text.into())
+    fn edit(text: &str) -> DraftsAction {
+        DraftsAction::Edit(text.into())
     }
 
     fn texts(list: &[Draft]) -> Vec<&str> {
@@ -147,13 +147,13 @@ mod tests {
     #[test]
     fn no_edit_of_two_tabs_is_lost() {
         for (first, second, expected, forked) in [
-            (edit("b"), Action::Refresh, &["b"][..], false),
+            (edit("b"), DraftsAction::Refresh, &["b"][..], false),
             (edit("b"), edit("b"), &["b"], false),
             (edit("b"), edit("c"), &["c", "b"], true),
-            (edit("b"), Action::Delete, &["b"], false),
-            (Action::Delete, edit("c"), &["c"], false),
-            (Action::Delete, Action::Refresh, &[], false),
-            (Action::Add("b".into()), edit("c"), &["c", "b"], false),
+            (edit("b"), DraftsAction::Delete, &["b"], false),
+            (DraftsAction::Delete, edit("c"), &["c"], false),
+            (DraftsAction::Delete, DraftsAction::Refresh, &[], false),
+            (DraftsAction::Add("b".into()), edit("c"), &["c", "b"], false),
         ] {
             let (mut store, mut one, mut other) = two_tabs();
             one.apply(first, &mut store);
@@ -168,10 +168,10 @@ mod tests {
         let (mut store, mut tab, _) = two_tabs();
         store.full = true;
         tab.apply(edit("b"), &mut store);
-        tab.apply(Action::Refresh, &mut store);
+        tab.apply(DraftsAction::Refresh, &mut store);
         assert_eq!([texts(&tab.list), texts(&store.list)], [["b"], ["a"]]);
         store.full = false;
-        tab.apply(Action::Add("c".into()), &mut store);
+        tab.apply(DraftsAction::Add("c".into()), &mut store);
         assert_eq!(texts(&store.list), ["b", "c"]);
     }
 }

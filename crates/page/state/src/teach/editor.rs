@@ -9,7 +9,7 @@ use crate::ptr::Ptr;
 
 /// The open draft.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Draft {
+pub struct OpenDraft {
     /// Identifies it among the stored drafts.
     pub key: String,
     /// Its YAML.
@@ -24,7 +24,7 @@ pub struct Draft {
 
 /// Whether the teacher's inputs are recorded.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub enum Recorder {
+pub enum RecorderState {
     /// They are not.
     #[default]
     Idle,
@@ -49,28 +49,28 @@ pub enum Sheet {
 #[derive(Clone, Debug, Default)]
 pub struct Editor {
     /// The open draft.
-    pub draft: Draft,
+    pub draft: OpenDraft,
     /// The errors of the text that was parsed last.
     pub parsed: Report,
     /// What Check has found.
     pub checked: Report,
     /// The recorder.
-    pub recorder: Recorder,
+    pub recorder: RecorderState,
     /// The first problem of each draft that is to be handed out, once all have been tried.
     pub handout_problems: Option<Ptr<Vec<Option<String>>>>,
     /// What is being printed.
     pub sheet: Option<Sheet>,
     /// The draft whose preview was requested last, and the number of the cluster that it replaces.
-    requested: Option<(Draft, u32)>,
+    requested: Option<(OpenDraft, u32)>,
     /// Counts those requests, so that a later one cancels one whose earlier steps are still being solved.
     pub(crate) preview_number: u32,
     /// The version that the preview has been sent.
-    pub(crate) sent: Option<Draft>,
+    pub(crate) sent: Option<OpenDraft>,
 }
 
 impl Editor {
     /// Returns the draft, if its text is known to be a valid exercise.
-    pub fn valid_draft(&self) -> Option<&Draft> {
+    pub fn valid_draft(&self) -> Option<&OpenDraft> {
         let is_valid =
             matches!(&self.parsed, Some((of, Some(errors))) if *of == self.draft.text && errors.is_empty());
         Some(&self.draft).filter(|draft| is_valid && draft.initial.is_some())
@@ -78,11 +78,11 @@ impl Editor {
 
     /// Returns the part that is being recorded.
     pub fn recorded_part(&self) -> Option<Part> {
-        if let Recorder::Recording(part, _) = self.recorder { Some(part) } else { None }
+        if let RecorderState::Recording(part, _) = self.recorder { Some(part) } else { None }
     }
 
     /// Reports whether the preview that was requested last starts as this draft does.
-    pub(crate) fn is_requested(&self, draft: &Draft) -> bool {
+    pub(crate) fn is_requested(&self, draft: &OpenDraft) -> bool {
         self.requested.as_ref().is_some_and(|(of, _)| (&of.key, &of.initial) == (&draft.key, &draft.initial))
     }
 
@@ -94,7 +94,7 @@ impl Editor {
     }
 
     /// Replaces or cancels the request for a preview, and returns its number.
-    pub(crate) fn request_preview(&mut self, request: Option<(Draft, u32)>) -> u32 {
+    pub(crate) fn request_preview(&mut self, request: Option<(OpenDraft, u32)>) -> u32 {
         (self.requested, self.sent) = (request, None);
         self.preview_number += 1;
         self.preview_number

@@ -122,7 +122,7 @@ pub struct Results {
 }
 
 /// A change to the [`Results`].
-pub enum Action {
+pub enum ResultsAction {
     /// Adds files, all of them as results.
     Add(Batch),
     /// Replaces the teacher's copies. If they have changed, everything is graded again.
@@ -224,26 +224,26 @@ pub fn rows(entries: &[Entry]) -> Vec<Row> {
 
 impl Results {
     /// Returns the state after an action.
-    pub fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+    pub fn reduce(self: Rc<Self>, action: ResultsAction) -> Rc<Self> {
         let mut r = Rc::unwrap_or_clone(self);
         match action {
-            Action::Add(Batch { files, stored }) => {
+            ResultsAction::Add(Batch { files, stored }) => {
                 r.unsaved |= !stored && !files.is_empty();
                 files.into_iter().for_each(|file| r.add(file));
             }
-            Action::Library(library) if library == r.library => {}
-            Action::Library(library) => {
+            ResultsAction::Library(library) if library == r.library => {}
+            ResultsAction::Library(library) => {
                 r.library = library;
                 for file in r.files.iter_mut().filter(|file| file.entries.is_none() || !file.bytes.is_empty())
                 {
                     (file.entries, file.queued) = (None, false);
                 }
             }
-            Action::Graded(.., exercises) if exercises.assigned != r.library => {}
-            Action::Queued(ids) => {
+            ResultsAction::Graded(.., exercises) if exercises.assigned != r.library => {}
+            ResultsAction::Queued(ids) => {
                 r.files.iter_mut().filter(|file| ids.contains(&file.id)).for_each(|file| file.queued = true)
             }
-            Action::Graded(id, outcome, exercises) => {
+            ResultsAction::Graded(id, outcome, exercises) => {
                 // The file is gone if the list has been cleared.
                 let Some(file) = r.files.iter_mut().find(|file| file.id == id) else { return r.into() };
                 match outcome {
@@ -255,12 +255,14 @@ impl Results {
                     Err(JobError::Crashed(detail)) => file.refuse(format!("the replay crashed ({detail})")),
                 }
             }
-            Action::Gradebook(is_shown) => r.gradebook = Some(is_shown),
-            Action::Show(id, digest) => {
+            ResultsAction::Gradebook(is_shown) => r.gradebook = Some(is_shown),
+            ResultsAction::Show(id, digest) => {
                 (r.gradebook, r.shown, r.selected) = (Some(false), Some((id, digest)), None)
             }
-            Action::Select(id) => r.selected = Some(id),
-            Action::Clear => r = Results { next_id: r.next_id, library: r.library, ..Results::default() },
+            ResultsAction::Select(id) => r.selected = Some(id),
+            ResultsAction::Clear => {
+                r = Results { next_id: r.next_id, library: r.library, ..Results::default() }
+            }
         }
         r.into()
     }
@@ -272,11 +274,15 @@ mod tests {
 
     fn add(results: Rc<Results>, name: &str) -> Rc<Results> {
         let file = ClassFile { name: name.into(), bytes: ByteBuf::from("id: a"), error: None };
-        results.reduce(Action::Add(Batch { files: vec![file], stored: true }))
+        results.reduce(ResultsAction::Add(Batch { files: vec![file], stored: true }))
     }
 
     fn graded(results: Rc<Results>, outcome: Result<JobResult, JobError>) -> Rc<Results> {
-        results.reduce(Action::Queued(vec![1])).reduce(Action::Graded(1, outcome, Rc::default()))
+        results.reduce(ResultsAction::Queued(vec![1])).reduce(ResultsAction::Graded(
+            1,
+            outcome,
+            Rc::default(),
+        ))
     }
 
     #[test]
@@ -288,9 +294,10 @@ mod tests {
     #[test]
     fn everything_is_graded_again_when_the_teachers_copies_change() {
         let outcome = || Ok(JobResult::Grade(vec![Work::default()]));
-        let results = graded(add(Rc::default(), "a.json"), outcome()).reduce(Action::Library(Vec::new()));
+        let results =
+            graded(add(Rc::default(), "a.json"), outcome()).reduce(ResultsAction::Library(Vec::new()));
         assert_eq!((results.progress(), results.unqueued().len()), ((1, 1), 0));
-        let results = results.reduce(Action::Library(vec!["id: a".into()]));
+        let results = results.reduce(ResultsAction::Library(vec!["id: a".into()]));
         assert_eq!(results.unqueued().len(), 1);
         assert_eq!(graded(results, outcome()).progress(), (0, 1), "a job with the old copies does not count");
     }

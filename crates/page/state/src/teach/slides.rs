@@ -8,7 +8,7 @@ use crate::ptr::Ptr;
 
 /// Where a presentation was started, and returns to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Origin {
+pub enum ShowOrigin {
     /// One of the teacher's tools.
     Teach(TeachTab),
     /// The lesson with this ID, in the step with this index.
@@ -34,7 +34,7 @@ pub struct Show {
     /// Its slides.
     pub deck: Ptr<Deck>,
     /// Where it returns to.
-    pub origin: Origin,
+    pub origin: ShowOrigin,
     /// The index of the slide on screen.
     pub index: usize,
     /// Whether the cluster has got there.
@@ -45,7 +45,7 @@ pub struct Show {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Slides {
     /// The script that a job is playing.
-    pub preparing: Option<(Ptr<Script>, Origin)>,
+    pub preparing: Option<(Ptr<Script>, ShowOrigin)>,
     /// The presentation whose cluster has been requested.
     pub starting: Option<Show>,
     /// The presentation of the running cluster.
@@ -55,7 +55,7 @@ pub struct Slides {
 /// A change to the [`Slides`].
 pub enum SlideAction {
     /// A job has begun to play this script.
-    Prepare(Ptr<Script>, Origin),
+    Prepare(Ptr<Script>, ShowOrigin),
     /// It has ended, with or without slides.
     Prepared(Ptr<Script>, Option<Deck>),
     /// The forward key. Off the script, it returns to the slide, and while a press is being played, it completes that.
@@ -104,7 +104,7 @@ impl Slides {
             (SlideAction::Prepared(script, deck), _) => {
                 let wanted = self.preparing.take_if(|(wanted, _)| *wanted == script);
                 if let Some(((_, origin), deck)) = wanted.zip(deck) {
-                    let step = if let Origin::Lesson(_, step) = origin { step } else { 0 };
+                    let step = if let ShowOrigin::Lesson(_, step) = origin { step } else { 0 };
                     let index =
                         deck.slides.iter().position(|slide| usize::from(slide.step) == step).unwrap_or(0);
                     self.starting = Some(Show { deck: Ptr::new(deck), origin, index, motion: Motion::Jump });
@@ -132,7 +132,7 @@ mod tests {
     fn after<const N: usize>(duration: u32, event: u64, actions: [SlideAction; N]) -> (usize, Motion) {
         let deck =
             Ptr::new(Deck { slides: vec![Slide { duration, ..Slide::default() }; 4], ..Deck::default() });
-        let show = Some(Show { deck, origin: Origin::Link, index: 1, motion: Motion::Still });
+        let show = Some(Show { deck, origin: ShowOrigin::Link, index: 1, motion: Motion::Still });
         let (mut slides, progress) =
             (Slides { show, ..Slides::default() }, RunProgress { event, ..RunProgress::default() });
         actions.into_iter().for_each(|action| slides.apply(action, &progress));

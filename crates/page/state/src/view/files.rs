@@ -7,8 +7,8 @@ use protocol::query::FileEntry;
 
 use crate::components::files::FilesAction;
 use crate::components::files::rules::{HOME, Taken, abbreviate, file_name, parent};
-use crate::components::files::upload::Target;
-use crate::view::snapshot::Status;
+use crate::components::files::upload::UploadTarget;
+use crate::view::snapshot::FileStatus;
 use crate::view::{Panel, View};
 use crate::views::bytes::Subject;
 
@@ -70,13 +70,13 @@ impl View {
 
     /// Returns the target of the main area, if the view has one. It covers the whole view, so that a file which
     /// narrowly misses the decoder or the Decrypt box is not saved.
-    pub fn drop_target(&self) -> Option<Target> {
-        if self.shown_file().is_some() || matches!(self.cluster.snapshot.status, Status::Reading { .. }) {
-            return Some(Target::SnapshotConfig);
+    pub fn drop_target(&self) -> Option<UploadTarget> {
+        if self.shown_file().is_some() || matches!(self.cluster.snapshot.status, FileStatus::Reading { .. }) {
+            return Some(UploadTarget::SnapshotConfig);
         }
         match self.view_kind {
-            ViewKind::Storage => Some(Target::Snapshot),
-            ViewKind::Bytes if self.bytes.subject == Subject::Pasted => Some(Target::DecoderValue),
+            ViewKind::Storage => Some(UploadTarget::Snapshot),
+            ViewKind::Bytes if self.bytes.subject == Subject::Pasted => Some(UploadTarget::DecoderValue),
             _ => None,
         }
     }
@@ -140,10 +140,10 @@ mod tests {
         view.view_kind = ViewKind::Bytes;
         assert_eq!(view.drop_target(), None);
         view.bytes.subject = Subject::Pasted;
-        assert_eq!(view.drop_target(), Some(Target::DecoderValue));
+        assert_eq!(view.drop_target(), Some(UploadTarget::DecoderValue));
         view.view_kind = ViewKind::Storage;
-        assert_eq!(view.drop_target(), Some(Target::Snapshot));
-        view.cluster.snapshot.status = Status::Reading { name: "backup.db".into(), percent: 0 };
-        assert_eq!(view.drop_target(), Some(Target::SnapshotConfig));
+        assert_eq!(view.drop_target(), Some(UploadTarget::Snapshot));
+        view.cluster.snapshot.status = FileStatus::Reading { name: "backup.db".into(), percent: 0 };
+        assert_eq!(view.drop_target(), Some(UploadTarget::SnapshotConfig));
     }
 }

@@ -9,7 +9,7 @@ use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
 
 use crate::components::files::rules::abbreviate;
-use crate::stepper::{Position, Screen, StepperAction};
+use crate::stepper::{Screen, StepperAction, StepperPosition};
 use crate::teach::open_view::OpenView;
 use crate::view::frame::{FrameAction, Tab};
 use crate::view::{View, ViewAction};
@@ -71,8 +71,10 @@ impl View {
     pub(crate) fn pick(&self, action: &ViewAction) -> Option<Pick> {
         let text = |key: &[u8]| String::from_utf8_lossy(key).into_owned();
         Some(Pick::Item(match action {
-            ViewAction::Stepper(StepperAction::Go(Some(_), Position::Move(..))) => return Some(Pick::Move),
-            ViewAction::Stepper(StepperAction::Go(Some(_), Position::Phase(phase))) => {
+            ViewAction::Stepper(StepperAction::Go(Some(_), StepperPosition::Move(..))) => {
+                return Some(Pick::Move);
+            }
+            ViewAction::Stepper(StepperAction::Go(Some(_), StepperPosition::Phase(phase))) => {
                 Selection::Phase(*phase)
             }
             ViewAction::Changes(ChangesAction::Select(id) | ChangesAction::Reveal(id)) => {
@@ -129,7 +131,8 @@ impl View {
 
     /// Opens the view of a step or an action.
     pub(crate) fn open_for_lesson(&mut self, selection: &ViewSelection) {
-        let position = selection.phase.map(Position::Phase).or(selection.stage.map(Position::Stage));
+        let position =
+            selection.phase.map(StepperPosition::Phase).or(selection.stage.map(StepperPosition::Stage));
         if let Some(position) = position {
             self.stepper.apply(StepperAction::Go(None, position));
             self.cluster.picture = PictureSelection::default();
@@ -191,7 +194,7 @@ impl View {
     pub(crate) fn select_for_lesson(&mut self, selection: &Selection) {
         match selection {
             Selection::Phase(phase) => {
-                self.stepper.apply(StepperAction::Go(None, Position::Phase(*phase)));
+                self.stepper.apply(StepperAction::Go(None, StepperPosition::Phase(*phase)));
                 self.stepper.apply(StepperAction::ShowStages(false));
                 self.cluster.picture = PictureSelection::default();
             }

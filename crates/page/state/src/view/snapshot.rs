@@ -17,7 +17,7 @@ use crate::views::storage::StorageSelection;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
     /// Whether a file is open.
-    pub status: Status,
+    pub status: FileStatus,
     /// The text of the user's EncryptionConfiguration. Like the file, it is never saved.
     pub config: Rc<str>,
     /// kube-apiserver's message, if `config` is invalid.
@@ -64,7 +64,7 @@ pub enum Work {
 
 /// The state of the file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Status {
+pub enum FileStatus {
     /// No file is open.
     #[default]
     Closed,
@@ -138,7 +138,7 @@ impl Snapshot {
     /// Returns the file once it has been read.
     pub fn file(&self) -> Option<&OpenFile> {
         match &self.status {
-            Status::Open(file) => Some(file),
+            FileStatus::Open(file) => Some(file),
             _ => None,
         }
     }
@@ -153,22 +153,22 @@ impl Snapshot {
         match (action, &mut self.status) {
             (SnapshotAction::Opening(name), _) => {
                 (self.status, self.comparison, self.work) =
-                    (Status::Reading { name, percent: 0 }, None, None);
+                    (FileStatus::Reading { name, percent: 0 }, None, None);
             }
-            (SnapshotAction::Progress(now), Status::Reading { percent, .. }) => *percent = now,
-            (SnapshotAction::Opened(info), Status::Reading { name, .. }) => {
-                self.status = Status::Open(OpenFile { name: name.clone(), info });
+            (SnapshotAction::Progress(now), FileStatus::Reading { percent, .. }) => *percent = now,
+            (SnapshotAction::Opened(info), FileStatus::Reading { name, .. }) => {
+                self.status = FileStatus::Open(OpenFile { name: name.clone(), info });
             }
             (
                 SnapshotAction::Failed(error),
-                Status::Reading { name, .. } | Status::Open(OpenFile { name, .. }),
+                FileStatus::Reading { name, .. } | FileStatus::Open(OpenFile { name, .. }),
             ) => {
-                self.status = Status::Failed { name: name.clone(), error };
+                self.status = FileStatus::Failed { name: name.clone(), error };
             }
             (SnapshotAction::Close, _) => *self = Snapshot::default(),
             (SnapshotAction::Config(text), _) => self.config = text,
             (SnapshotAction::ConfigError(error), _) => self.config_error = error,
-            (action, Status::Open(_)) => self.apply_to_open_file(action),
+            (action, FileStatus::Open(_)) => self.apply_to_open_file(action),
             _ => {}
         }
     }

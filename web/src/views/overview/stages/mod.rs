@@ -25,7 +25,7 @@ use crate::highlight::use_highlight;
 use crate::state::frame::transport;
 use crate::state::page::SteppingIntent;
 use crate::state::ptr::Ptr;
-use crate::state::stepper::{self, Position, Screen, StepperAction};
+use crate::state::stepper::{self, Screen, StepperAction, StepperPosition};
 use crate::ui::Seg;
 use i18n::{T, duration, explain, msg, say, terms};
 
@@ -89,7 +89,7 @@ fn stage_buttons(scene: &Scene, phase: Phase, shown: Option<Stage>) -> Html {
                 class={state.id()}
                 data-stage={stage.id()}
                 aria-current={(shown == Some(stage)).then_some("step")}
-                onclick={scene.go(step.map_or(Position::Stage(stage), |step| Position::Span(step.span)))}
+                onclick={scene.go(step.map_or(StepperPosition::Stage(stage), |step| StepperPosition::Span(step.span)))}
             >
                 <span lang="en">{ stage.name() }</span>
                 <span class="visually-hidden">{ t.s(terms::phase_state(state)) }</span>
@@ -307,7 +307,7 @@ fn repetitions(scene: &Scene, shown: &StageSpan) -> Html {
             label={t.s(msg::PAYLOAD_REPETITIONS)}
             {options}
             {chosen}
-            choose={move |i: usize| ui.stepper(StepperAction::Go(Some(trace), Position::Span(spans[i])))}
+            choose={move |i: usize| ui.stepper(StepperAction::Go(Some(trace), StepperPosition::Span(spans[i])))}
         />
     }
 }

@@ -5,7 +5,7 @@ use trace::{KeyHistory, ProviderAttempt, ProviderResult};
 use yew::prelude::*;
 
 use crate::state::page::SteppingIntent;
-use crate::state::stepper::Position;
+use crate::state::stepper::StepperPosition;
 use crate::state::views::overview::following::title;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
@@ -77,7 +77,7 @@ pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
 /// Lists the events of a watch. A click follows the write that caused one, at the stage that sent it.
 pub fn watch_events(ui: &Ui, events: &[WatchEvent]) -> Html {
     let row = |event: &WatchEvent| {
-        let onclick = ui.on(SteppingIntent::Select(event.request.trace, Position::Span(event.span)));
+        let onclick = ui.on(SteppingIntent::Select(event.request.trace, StepperPosition::Span(event.span)));
         html! { <li><button class="link" lang="en" {onclick}>{ title(&event.request) }</button></li> }
     };
     html! {

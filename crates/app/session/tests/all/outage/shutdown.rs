@@ -6,7 +6,7 @@ use crate::hosts::cluster;
 use crate::operations::run;
 use i18n::T;
 use page_state::views::raft::consequences::of_action;
-use page_state::views::raft::faults::Action;
+use page_state::views::raft::faults::MemberAction;
 use predict::network::Network;
 use protocol::query::availability::Capability::Writes;
 use protocol::query::{ProcessState, RaftRole};
@@ -30,7 +30,7 @@ fn a_stopped_leader_waits_for_the_api_servers_watches_and_then_hands_over() {
     let (leader, network) = (before.leader().unwrap(), Network { cluster: &before, holds: &[] });
     let name = &leader.name;
     assert_eq!(
-        of_action(T::default(), network, leader, Action::Stop).1,
+        of_action(T::default(), network, leader, MemberAction::Stop).1,
         format!(
             "{name} hands its leadership over before it exits, so writes do not wait for an election timeout."
         )

@@ -16,7 +16,7 @@ pub struct ChartData {
     /// A limit to compare the lines with.
     pub threshold: Option<Threshold>,
     /// Those outside of `times` are left out.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<ChartMark>,
     /// The y axis reaches at least this value, and the highest sample.
     pub min_top: f64,
 }
@@ -29,13 +29,13 @@ impl ChartData {
     }
 
     /// Returns the marks between the first and the last sample.
-    pub fn visible_marks(&self) -> impl Iterator<Item = &Mark> {
+    pub fn visible_marks(&self) -> impl Iterator<Item = &ChartMark> {
         let span = self.times.first().zip(self.times.last());
         self.marks.iter().filter(move |m| span.is_some_and(|(from, to)| (*from..=*to).contains(&m.time)))
     }
 
     /// Returns the marks after the sample before `index`, up to that at `index`.
-    pub fn marks_at(&self, index: usize) -> impl Iterator<Item = &Mark> {
+    pub fn marks_at(&self, index: usize) -> impl Iterator<Item = &ChartMark> {
         self.visible_marks().filter(move |mark| self.times.partition_point(|t| *t < mark.time) == index)
     }
 }
@@ -114,16 +114,16 @@ pub struct Threshold {
 
 /// An event, drawn as a vertical line.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Mark {
+pub struct ChartMark {
     /// Virtual seconds.
     pub time: f64,
     /// What happened.
-    pub kind: MarkKind,
+    pub kind: ChartMarkKind,
 }
 
-/// The event that a [`Mark`] represents.
+/// The event that a [`ChartMark`] represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MarkKind {
+pub enum ChartMarkKind {
     /// A leader was elected.
     Election,
     /// The store was compacted.
@@ -132,25 +132,26 @@ pub enum MarkKind {
     Defragmentation,
 }
 
-impl MarkKind {
+impl ChartMarkKind {
     /// Every kind, in the order of the legend.
-    pub const ALL: [MarkKind; 3] = [MarkKind::Election, MarkKind::Compaction, MarkKind::Defragmentation];
+    pub const ALL: [ChartMarkKind; 3] =
+        [ChartMarkKind::Election, ChartMarkKind::Compaction, ChartMarkKind::Defragmentation];
 
     /// Returns the symbol above its line and in the legend.
     pub fn symbol(self) -> &'static str {
         match self {
-            MarkKind::Election => "◆",
-            MarkKind::Compaction => "▼",
-            MarkKind::Defragmentation => "■",
+            ChartMarkKind::Election => "◆",
+            ChartMarkKind::Compaction => "▼",
+            ChartMarkKind::Defragmentation => "■",
         }
     }
 
     /// Returns its name in the legend.
     pub fn name(self, t: T) -> &'static str {
         match self {
-            MarkKind::Election => t.s(msg::CHART_ELECTION),
-            MarkKind::Compaction => t.s(msg::CHART_COMPACTION),
-            MarkKind::Defragmentation => t.s(msg::CHART_DEFRAGMENTATION),
+            ChartMarkKind::Election => t.s(msg::CHART_ELECTION),
+            ChartMarkKind::Compaction => t.s(msg::CHART_COMPACTION),
+            ChartMarkKind::Defragmentation => t.s(msg::CHART_DEFRAGMENTATION),
         }
     }
 }
@@ -161,7 +162,7 @@ mod tests {
 
     #[test]
     fn a_mark_belongs_to_the_next_sample() {
-        let marks = [0.5, 1.5, 2.0, 3.5].map(|time| Mark { time, kind: MarkKind::Election }).into();
+        let marks = [0.5, 1.5, 2.0, 3.5].map(|time| ChartMark { time, kind: ChartMarkKind::Election }).into();
         let data = ChartData { times: vec![1.0, 2.0, 3.0], marks, ..ChartData::default() };
         assert_eq!([0, 1, 2].map(|index| data.marks_at(index).count()), [0, 2, 0]);
     }

@@ -3,5 +3,5 @@
 mod data;
 mod unit;
 
-pub use self::data::{ChartData, Mark, MarkKind, Series, Stroke, Threshold};
+pub use self::data::{ChartData, ChartMark, ChartMarkKind, Series, Stroke, Threshold};
 pub use self::unit::{Unit, format_time};

@@ -9,7 +9,7 @@ pub mod upload;
 use std::rc::Rc;
 
 use crate::components::files::rules::{HOME, OpenError};
-use crate::components::files::upload::{Target, Upload};
+use crate::components::files::upload::{Upload, UploadTarget};
 use crate::ptr::Ptr;
 
 /// A file operation that is waiting for the user.
@@ -27,7 +27,7 @@ pub enum Prompt {
     /// A file from the user's computer contains keys, and is not delivered until the user confirms.
     ContainsKeys {
         /// Where it is to go.
-        target: Target,
+        target: UploadTarget,
         /// The file.
         upload: Ptr<Upload>,
     },

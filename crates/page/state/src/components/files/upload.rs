@@ -31,7 +31,7 @@ pub struct Upload {
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum UploadError {
-    /// It exceeds [`Target::limit_mib`].
+    /// It exceeds [`UploadTarget::limit_mib`].
     TooLarge,
     /// It is a folder.
     Folder,
@@ -43,7 +43,7 @@ pub enum UploadError {
 
 /// A control that accepts a file.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Target {
+pub enum UploadTarget {
     /// The editor, and with it the simulated cluster's file system.
     Editor,
     /// The snapshot viewer.
@@ -68,32 +68,33 @@ pub enum Target {
     TeachersCopy,
 }
 
-impl Target {
+impl UploadTarget {
     /// Returns the target of a file that starts with `head`. Every control passes a bbolt file to the snapshot viewer.
     /// The same goes for gzip and zip, except in the decoder, because a stored value can be either.
-    pub fn for_contents(self, head: &[u8]) -> Target {
+    pub fn for_contents(self, head: &[u8]) -> UploadTarget {
         // The magic number follows the header of page 0.
         let is_bbolt = head.get(16..20) == Some(&0xED0C_DAED_u32.to_le_bytes());
         let is_compressed = head.starts_with(b"\x1f\x8b") || head.starts_with(b"PK\x03\x04");
-        let is_snapshot = is_bbolt || (is_compressed && self != Target::DecoderValue);
-        if is_snapshot && !self.takes_snapshot() { Target::Snapshot } else { self }
+        let is_snapshot = is_bbolt || (is_compressed && self != UploadTarget::DecoderValue);
+        if is_snapshot && !self.takes_snapshot() { UploadTarget::Snapshot } else { self }
     }
 
     /// Reports whether this target reads a database file, which it does in slices and at any size.
     pub fn takes_snapshot(&self) -> bool {
-        matches!(self, Target::Snapshot | Target::OtherSnapshot)
+        matches!(self, UploadTarget::Snapshot | UploadTarget::OtherSnapshot)
     }
 
     /// Reports whether the user must confirm before this target gets a file, because it would save the keys in it.
     pub fn needs_warning(&self, contents: &[u8]) -> bool {
         match self {
-            Target::Editor | Target::Exercise | Target::Drafts(_) | Target::TeachersCopy => {
-                str::from_utf8(contents).is_ok_and(contains_keys)
-            }
-            Target::Snapshot | Target::OtherSnapshot => false,
-            Target::SnapshotConfig | Target::DecoderValue | Target::DecoderConfig => false,
+            UploadTarget::Editor
+            | UploadTarget::Exercise
+            | UploadTarget::Drafts(_)
+            | UploadTarget::TeachersCopy => str::from_utf8(contents).is_ok_and(contains_keys),
+            UploadTarget::Snapshot | UploadTarget::OtherSnapshot => false,
+            UploadTarget::SnapshotConfig | UploadTarget::DecoderValue | UploadTarget::DecoderConfig => false,
             // These accept only etcdscope's own exports, whose keys have already been in a simulated cluster.
-            Target::Cluster | Target::Progress => false,
+            UploadTarget::Cluster | UploadTarget::Progress => false,
         }
     }
 
@@ -102,8 +103,8 @@ impl Target {
         match self {
             _ if self.takes_snapshot() => 0,
             // The largest value that etcd accepts by default is about 7.5 MiB as a hex dump.
-            Target::DecoderValue => 16,
-            Target::Cluster | Target::Progress => 1024,
+            UploadTarget::DecoderValue => 16,
+            UploadTarget::Cluster | UploadTarget::Progress => 1024,
             _ => MAX_MIB,
         }
     }
@@ -111,16 +112,16 @@ impl Target {
     /// Returns the locale key of the hint that is shown while a file is dragged over the control.
     pub fn hint(&self) -> Msg {
         match self {
-            Target::Editor => msg::DROP_EDITOR,
-            Target::Snapshot | Target::OtherSnapshot => msg::DROP_SNAPSHOT,
-            Target::SnapshotConfig => msg::DROP_SNAPSHOT_CONFIG,
-            Target::DecoderValue => msg::DROP_VALUE,
-            Target::DecoderConfig => msg::DROP_CONFIG,
-            Target::Cluster => msg::DROP_CLUSTER,
-            Target::Exercise => msg::DROP_EXERCISE,
-            Target::Progress => msg::DROP_PROGRESS,
-            Target::Drafts(_) => msg::DROP_DRAFT,
-            Target::TeachersCopy => msg::RESULTS_COPIES_ADD,
+            UploadTarget::Editor => msg::DROP_EDITOR,
+            UploadTarget::Snapshot | UploadTarget::OtherSnapshot => msg::DROP_SNAPSHOT,
+            UploadTarget::SnapshotConfig => msg::DROP_SNAPSHOT_CONFIG,
+            UploadTarget::DecoderValue => msg::DROP_VALUE,
+            UploadTarget::DecoderConfig => msg::DROP_CONFIG,
+            UploadTarget::Cluster => msg::DROP_CLUSTER,
+            UploadTarget::Exercise => msg::DROP_EXERCISE,
+            UploadTarget::Progress => msg::DROP_PROGRESS,
+            UploadTarget::Drafts(_) => msg::DROP_DRAFT,
+            UploadTarget::TeachersCopy => msg::RESULTS_COPIES_ADD,
         }
     }
 }
@@ -132,25 +133,29 @@ mod tests {
     #[test]
     fn a_bbolt_file_opens_as_a_snapshot() {
         let bbolt = b"\0\0\0\0\0\0\0\0\x04\0\0\0\0\0\0\0\xed\xda\x0c\xed";
-        assert_eq!(Target::Editor.for_contents(bbolt), Target::Snapshot);
-        assert_eq!(Target::DecoderValue.for_contents(&bbolt[..19]), Target::DecoderValue);
+        assert_eq!(UploadTarget::Editor.for_contents(bbolt), UploadTarget::Snapshot);
+        assert_eq!(UploadTarget::DecoderValue.for_contents(&bbolt[..19]), UploadTarget::DecoderValue);
     }
 
     #[test]
     fn a_compressed_file_opens_as_a_snapshot() {
         for head in [b"\x1f\x8b\x08\0", b"PK\x03\x04"] {
-            assert_eq!(Target::SnapshotConfig.for_contents(head), Target::Snapshot);
-            assert_eq!(Target::DecoderValue.for_contents(head), Target::DecoderValue);
+            assert_eq!(UploadTarget::SnapshotConfig.for_contents(head), UploadTarget::Snapshot);
+            assert_eq!(UploadTarget::DecoderValue.for_contents(head), UploadTarget::DecoderValue);
         }
-        assert_eq!(Target::Editor.for_contents(b"PKI: x"), Target::Editor);
+        assert_eq!(UploadTarget::Editor.for_contents(b"PKI: x"), UploadTarget::Editor);
     }
 
     #[test]
     fn only_targets_that_save_a_file_warn_about_its_keys() {
         let key = b"-----BEGIN PRIVATE KEY-----";
-        for target in [Target::Editor, Target::Exercise, Target::Drafts(Handler::new(drop))] {
+        for target in [UploadTarget::Editor, UploadTarget::Exercise, UploadTarget::Drafts(Handler::new(drop))]
+        {
             assert!(target.needs_warning(key) && !target.needs_warning(b"kind: Pod"), "{target:?}");
         }
-        assert!(!Target::SnapshotConfig.needs_warning(key) && !Target::DecoderConfig.needs_warning(key));
+        assert!(
+            !UploadTarget::SnapshotConfig.needs_warning(key)
+                && !UploadTarget::DecoderConfig.needs_warning(key)
+        );
     }
 }

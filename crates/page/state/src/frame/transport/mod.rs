@@ -11,7 +11,7 @@ use trace::{Phase, Stage};
 
 use crate::following::is_start_screen;
 use crate::session::Session;
-use crate::stepper::{Position, Screen};
+use crate::stepper::{Screen, StepperPosition};
 use crate::view::View;
 
 /// The selectable speeds of virtual time, in thousandths of real time, with their labels.
@@ -49,7 +49,7 @@ pub fn playback(session: &Session, view: &View) -> Option<(u32, impl PartialEq +
 pub fn has_steps(session: &Session, view: &View) -> bool {
     let steps = &session.path.steps;
     let (has_moved, is_midway) = match view.stepper.position(&session.path) {
-        Position::Move(step @ 1.., stride) => {
+        StepperPosition::Move(step @ 1.., stride) => {
             (true, steps.landing(step, stride).is_some_and(|at| at + 1 < steps.passed.len()))
         }
         _ => (false, false),

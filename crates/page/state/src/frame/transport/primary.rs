@@ -177,7 +177,7 @@ mod tests {
     use crate::ptr::Ptr;
     use crate::scenario::ScenarioAction;
     use crate::session::{Lifecycle, Timeline};
-    use crate::stepper::{Position, StepperAction};
+    use crate::stepper::{StepperAction, StepperPosition};
 
     const READ_INDEX: Option<(Stage, Phase)> = Some((Stage::ReadIndex, Phase::ReadIndex));
 
@@ -199,7 +199,7 @@ mod tests {
     fn next_leads_to_the_next_phase_or_stage() {
         let (begin, route) = (StepperAction::Begin(None), Primary::Next(Some(GET[3])));
         assert_eq!(primary(path(&GET, None), &[begin]), route);
-        let http = StepperAction::Go(None, Position::Stage(Stage::Http));
+        let http = StepperAction::Go(None, StepperPosition::Stage(Stage::Http));
         assert_eq!(primary(path(&GET, None), &[http]), route);
         let by_stage = StepperAction::Stride(Stride::Stage);
         assert_eq!(primary(path(&GET, None), &[by_stage, begin]), Primary::Next(Some(GET[1])));

@@ -32,10 +32,10 @@ fn present(page: &mut Page) -> JobPurpose {
 }
 
 /// Returns the result of that job: three slides, at the events 10, 20 and 30.
-fn slides(purpose: JobPurpose) -> Reply {
+fn slides(purpose: JobPurpose) -> EffectResult {
     let position = |event| protocol::lesson::Position { event, inputs: 0 };
     let slides = [10, 20, 30].map(|event| Slide { position: position(event), ..Slide::default() }).into();
-    Reply::Jobs(vec![Ok(JobResult::Present(Ok(Deck { slides, ..Deck::default() })))], purpose)
+    EffectResult::Jobs(vec![Ok(JobResult::Present(Ok(Deck { slides, ..Deck::default() })))], purpose)
 }
 
 fn seek(event: u64) -> Effect {
@@ -50,7 +50,8 @@ fn arrive(page: &mut Page, event: u64) {
 fn the_request_of_an_undone_command_is_no_longer_followed() {
     let mut page = after_command();
     let undone = worker::Message::Undone { end: 9, line: "kubectl get ns".into() };
-    let effects = page.tell(vec![undone, encoded(Response { newest: 5, ..response(Cause::Rewound, 5) })]);
+    let effects =
+        page.tell(vec![undone, encoded(EngineResponse { newest: 5, ..response(Cause::Rewound, 5) })]);
     assert_eq!(effects, [Effect::Send(Command::View(protocol::View::Follow(Follow::Nothing)))]);
     assert_eq!((page.session.following.trace, page.session.is_rewound()), (None, false));
     assert!(page.session.timeline.fork.as_ref().is_some_and(|fork| fork.undone && fork.end == 9));
@@ -72,7 +73,7 @@ fn a_late_result_for_a_replaced_cluster_is_dropped() {
     let mut page = after_command();
     let late = page.result(&typed(8));
     page.start(ClusterKind::Own);
-    page.hear(encoded(Response { events: vec![late], ..response(Cause::Update, 9) }));
+    page.hear(encoded(EngineResponse { events: vec![late], ..response(Cause::Update, 9) }));
     assert_eq!((page.session.now.typed, page.session.following.trace), (None, None));
     assert_eq!(page.respond_with(response(Cause::Update, 9), typed(8)), [follow(8)]);
 }
@@ -131,7 +132,7 @@ fn a_double_click_starts_one_presentation() {
 fn a_presentation_whose_job_fails_returns_to_the_tools_with_a_notice() {
     let mut page = running(ClusterKind::Own);
     let purpose = present(&mut page);
-    assert_eq!(page.tell(Reply::Jobs(vec![Err(JobError::Timeout { seconds: 1 })], purpose)), []);
+    assert_eq!(page.tell(EffectResult::Jobs(vec![Err(JobError::Timeout { seconds: 1 })], purpose)), []);
     assert_eq!((page.view.frame.presenting, page.view.teach), (false, Some(TeachTab::Present)));
     assert!(page.session.visible_notices().any(|(topic, _)| *topic == Topic::PresentationFailed));
 }

@@ -25,7 +25,7 @@ fn playing(id: ScenarioId) -> Page {
 impl Page {
     fn reach(&mut self, cause: Cause, event: u64, newest: u64, mode: Mode) {
         let progress = RunProgress { event, mode, ..RunProgress::default() };
-        self.tell(SessionAction::Response(Response { progress, newest, ..response(cause, event) }));
+        self.tell(SessionAction::Response(EngineResponse { progress, newest, ..response(cause, event) }));
     }
 
     /// Returns a turn from the present position to a step. The first step is slow.
@@ -64,7 +64,7 @@ fn a_turn_is_taken_once_and_only_while_the_cluster_runs() {
         panic!("the line is not typed")
     };
     assert_eq!(
-        page.tell(Reply::Prompt(line)),
+        page.tell(EffectResult::Prompt(line)),
         [Effect::Terminals(TerminalEffect::Type(1, "ls".into())), slow()]
     );
 }

@@ -14,7 +14,7 @@ fn observing() -> (Registry, ObserverId) {
     let observer = registry.add_observer::<Keys>(|_| {});
     assert_eq!(search(&mut registry, observer, "a"), None);
     assert_eq!(sent(&mut registry), ["subscribe 2"]);
-    respond(&mut registry, Origin::Cluster, 2, 7);
+    respond(&mut registry, QueryOrigin::Cluster, 2, 7);
     (registry, observer)
 }
 
@@ -23,7 +23,7 @@ fn search(registry: &mut Registry, observer: ObserverId, text: &str) -> Option<u
     registry.observe(observer, Some(query::key_suggestions(text, None))).found().map(|keys| keys.total)
 }
 
-fn respond(registry: &mut Registry, origin: Origin, id: u32, total: u32) {
+fn respond(registry: &mut Registry, origin: QueryOrigin, id: u32, total: u32) {
     let result = query::key_suggestions("", None).found(Keys { total, ..Keys::new(1, 0, 0) });
     registry.receive(origin, SubscriptionId(id), result);
 }
@@ -55,9 +55,9 @@ fn a_changed_search_keeps_its_rows_and_ignores_late_results() {
     let (mut registry, observer) = observing();
     assert_eq!(search(&mut registry, observer, "ab"), Some(7));
     assert_eq!(sent(&mut registry), ["unsubscribe 2", "subscribe 3"]);
-    respond(&mut registry, Origin::Cluster, 2, 8);
+    respond(&mut registry, QueryOrigin::Cluster, 2, 8);
     assert_eq!(search(&mut registry, observer, "ab"), Some(7));
-    respond(&mut registry, Origin::Cluster, 3, 1);
+    respond(&mut registry, QueryOrigin::Cluster, 3, 1);
     assert_eq!(search(&mut registry, observer, "ab"), Some(1));
 }
 
@@ -67,7 +67,7 @@ fn a_result_is_never_shown_for_another_value() {
     let observer = registry.add_observer::<Value>(|_| {});
     let value = |key: &str| Some(query::value(Source::Stored { key: key.into(), revision: None }, EXCERPT));
     registry.observe(observer, value("/a"));
-    registry.receive(Origin::Cluster, SubscriptionId(2), QueryResult::not_found("compacted"));
+    registry.receive(QueryOrigin::Cluster, SubscriptionId(2), QueryResult::not_found("compacted"));
     assert_eq!(registry.observe(observer, value("/a")), QueryState::NotFound("compacted".into()));
     assert_eq!(registry.observe(observer, value("/b")), QueryState::Loading);
 }
@@ -97,12 +97,12 @@ fn the_file_and_the_cluster_never_show_each_others_data() {
     registry.set_context(file("x"));
     assert_eq!(search(&mut registry, observer, "a"), None);
     assert_eq!(sent(&mut registry), ["Configure(\"x\")", "unsubscribe 2", "file 3"]);
-    respond(&mut registry, Origin::Cluster, 2, 8);
+    respond(&mut registry, QueryOrigin::Cluster, 2, 8);
     assert_eq!(search(&mut registry, observer, "ab"), None);
     assert!(sent(&mut registry).is_empty(), "the file evaluates one query at a time");
-    respond(&mut registry, Origin::File, 3, 2);
+    respond(&mut registry, QueryOrigin::File, 3, 2);
     assert_eq!(sent(&mut registry), ["file 4"]);
-    respond(&mut registry, Origin::File, 4, 1);
+    respond(&mut registry, QueryOrigin::File, 4, 1);
     registry.set_context(file("y"));
     assert_eq!(search(&mut registry, observer, "ab"), Some(1));
     assert_eq!(sent(&mut registry), ["Configure(\"y\")", "file 4"]);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use i18n::{T, msg};
 use protocol::query::metrics::{self, Aggregation, Line, METRICS, Metric, Metrics, Program, Subject};
 
-use crate::components::chart::{ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
+use crate::components::chart::{ChartData, ChartMark, ChartMarkKind, Series, Stroke, Threshold, Unit};
 
 /// Processes often have equal values, and these keep a line visible under the next.
 const STROKES: [Stroke; 3] = [Stroke::Solid, Stroke::Dashed, Stroke::Dotted];
@@ -74,12 +74,12 @@ fn data(t: T, all: &Metrics, series: &metrics::Series, percentile: u8) -> ChartD
         };
         Series { stroke: STROKES[color % STROKES.len()], ..Series::new(label, line.values.clone(), color) }
     };
-    let mark = |mark: &metrics::Mark| Mark {
+    let mark = |mark: &metrics::Mark| ChartMark {
         time: seconds(mark.time),
         kind: match mark.kind {
-            metrics::MarkKind::Election => MarkKind::Election,
-            metrics::MarkKind::Compaction => MarkKind::Compaction,
-            metrics::MarkKind::Defragmentation => MarkKind::Defragmentation,
+            metrics::MarkKind::Election => ChartMarkKind::Election,
+            metrics::MarkKind::Compaction => ChartMarkKind::Compaction,
+            metrics::MarkKind::Defragmentation => ChartMarkKind::Defragmentation,
         },
     };
     let quota = all.quota.filter(|_| metric.aggregation == Aggregation::Size).map(|bytes| bytes as f64);

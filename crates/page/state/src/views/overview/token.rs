@@ -9,7 +9,7 @@ use trace::Phase;
 use super::diagram::Wire;
 use super::motion::Hop;
 use crate::highlight::related;
-use crate::stepper::{Position, Stepper};
+use crate::stepper::{Stepper, StepperPosition};
 
 /// The number of bytes that a token shows.
 const BYTES: usize = 5;
@@ -42,7 +42,8 @@ pub enum TokenKind {
 /// `is_stopped` is whether the cluster is paused or stepping.
 pub fn is_travelling(path: &Path, stepper: &Stepper, is_stopped: bool) -> bool {
     let is_stepped = stepper.playing || is_stopped && !path.steps.finished;
-    !path.steps.passed.is_empty() && (is_stepped || matches!(stepper.position(path), Position::Move(1.., _)))
+    !path.steps.passed.is_empty()
+        && (is_stepped || matches!(stepper.position(path), StepperPosition::Move(1.., _)))
 }
 
 /// Formats at most `limit` of `bytes` in hexadecimal. They are the start of a run of `total`.

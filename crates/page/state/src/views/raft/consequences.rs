@@ -4,7 +4,7 @@ use predict::network::{Network, Outlook, Transfer};
 use protocol::Fault;
 use protocol::query::{Cluster, Host, Link, Member, OutageCause, RaftRole, Startup};
 
-use crate::views::raft::faults::{Action, host_crashes};
+use crate::views::raft::faults::{MemberAction, host_crashes};
 use i18n::{T, msg, say};
 
 /// Returns the second half of a sentence that starts with a condition, and what follows for Kubernetes.
@@ -37,21 +37,21 @@ fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
 }
 
 /// Returns a condition ("If you crash m1,") and its consequence.
-pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String, String) {
+pub fn of_action(t: T, network: Network, m: &Member, action: MemberAction) -> (String, String) {
     let name = &m.name;
     let condition = match action {
-        Action::Isolate => say!(t, msg::RAFT_IF_ISOLATE, name),
-        Action::Reconnect => say!(t, msg::RAFT_IF_RECONNECT, name),
-        Action::Crash => say!(t, msg::RAFT_IF_CRASH, name),
-        Action::Stop => say!(t, msg::RAFT_IF_STOP, name),
-        Action::Restart => say!(t, msg::RAFT_IF_RESTART, name),
-        Action::Pause => say!(t, msg::RAFT_IF_PAUSE, name),
-        Action::Resume => say!(t, msg::RAFT_IF_RESUME, name),
-        Action::Lead => say!(t, msg::RAFT_IF_LEAD, name),
+        MemberAction::Isolate => say!(t, msg::RAFT_IF_ISOLATE, name),
+        MemberAction::Reconnect => say!(t, msg::RAFT_IF_RECONNECT, name),
+        MemberAction::Crash => say!(t, msg::RAFT_IF_CRASH, name),
+        MemberAction::Stop => say!(t, msg::RAFT_IF_STOP, name),
+        MemberAction::Restart => say!(t, msg::RAFT_IF_RESTART, name),
+        MemberAction::Pause => say!(t, msg::RAFT_IF_PAUSE, name),
+        MemberAction::Resume => say!(t, msg::RAFT_IF_RESUME, name),
+        MemberAction::Lead => say!(t, msg::RAFT_IF_LEAD, name),
     };
     let consequence = match (action, network.transfer_to(m)) {
         _ if network.outlook() == Outlook::Split => t.s(msg::RAFT_THEN_SEPARATE).into(),
-        (Action::Lead, Some((leader, transfer))) => {
+        (MemberAction::Lead, Some((leader, transfer))) => {
             let key = match transfer {
                 Transfer::Succeeds => msg::RAFT_THEN_TRANSFER,
                 Transfer::Uncertain => msg::RAFT_THEN_TRANSFER_DEGRADED,
@@ -59,8 +59,8 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
             };
             say!(t, key, leader = leader.name, name)
         }
-        (Action::Restart, _) if m.startup != Startup::Possible => t.s(msg::RAFT_THEN_DOUBTFUL).into(),
-        (Action::Lead, None) => say!(t, msg::RAFT_THEN_NO_TRANSFER, name),
+        (MemberAction::Restart, _) if m.startup != Startup::Possible => t.s(msg::RAFT_THEN_DOUBTFUL).into(),
+        (MemberAction::Lead, None) => say!(t, msg::RAFT_THEN_NO_TRANSFER, name),
         _ => outlook(t, network, &action.faults(network, m)),
     };
     (condition, consequence)
@@ -156,7 +156,7 @@ mod tests {
     }
 
     /// Previews an action on member `n`. m1 leads, and its link to m3 has this delay and loss.
-    fn preview(action: Action, n: usize, (delay, loss): (u64, u16)) -> String {
+    fn preview(action: MemberAction, n: usize, (delay, loss): (u64, u16)) -> String {
         let mut cluster = cluster();
         (cluster.links[1].delay, cluster.links[1].loss) = (delay, loss);
         of_action(T(Lang::En), Network { cluster: &cluster, holds: &[] }, &cluster.members[n - 1], action).1
@@ -165,24 +165,26 @@ mod tests {
     #[test]
     fn delay_and_loss_count_only_if_the_quorum_needs_the_link() {
         let commits = "m1 leads 2 of 3 members and can commit writes.";
-        assert_eq!(preview(Action::Crash, 2, (0, 0)), commits);
+        assert_eq!(preview(MemberAction::Crash, 2, (0, 0)), commits);
         for link in [(2_000_000_000, 0), (0, 700)] {
-            assert!(preview(Action::Crash, 2, link).starts_with("m1 needs links with added delay or loss"));
-            assert_eq!(preview(Action::Crash, 3, link), commits);
-            assert!(preview(Action::Crash, 1, link).starts_with("a quorum elects a leader"));
-            assert!(preview(Action::Lead, 3, link).contains("can fail"));
-            assert!(!preview(Action::Lead, 2, link).contains("can fail"));
+            assert!(
+                preview(MemberAction::Crash, 2, link).starts_with("m1 needs links with added delay or loss")
+            );
+            assert_eq!(preview(MemberAction::Crash, 3, link), commits);
+            assert!(preview(MemberAction::Crash, 1, link).starts_with("a quorum elects a leader"));
+            assert!(preview(MemberAction::Lead, 3, link).contains("can fail"));
+            assert!(!preview(MemberAction::Lead, 2, link).contains("can fail"));
         }
     }
 
     #[test]
     fn a_handover_is_promised_only_if_every_successor_can_take_over() {
-        assert!(preview(Action::Stop, 1, (0, 0)).starts_with("m1 hands its leadership over"));
-        assert!(preview(Action::Stop, 1, (0, 700)).starts_with("m1 tries to hand over"));
-        assert_eq!(preview(Action::Stop, 2, (0, 0)), "m1 leads 2 of 3 members and can commit writes.");
+        assert!(preview(MemberAction::Stop, 1, (0, 0)).starts_with("m1 hands its leadership over"));
+        assert!(preview(MemberAction::Stop, 1, (0, 700)).starts_with("m1 tries to hand over"));
+        assert_eq!(preview(MemberAction::Stop, 2, (0, 0)), "m1 leads 2 of 3 members and can commit writes.");
         let mut cluster = cluster();
         cluster.members[0].shutdown = Some(trace::Shutdown::Draining);
-        for action in [Action::Isolate, Action::Crash] {
+        for action in [MemberAction::Isolate, MemberAction::Crash] {
             let network = Network { cluster: &cluster, holds: &[] };
             let (_, text) = of_action(T(Lang::En), network, &cluster.members[0], action);
             assert!(text.starts_with("a quorum elects a leader"), "{action:?}: {text}");
@@ -195,7 +197,7 @@ mod tests {
         // From m2 to m3.
         cluster.links[3].loss = 700;
         let network = Network { cluster: &cluster, holds: &[] };
-        let (_, text) = of_action(T(Lang::En), network, &cluster.members[0], Action::Crash);
+        let (_, text) = of_action(T(Lang::En), network, &cluster.members[0], MemberAction::Crash);
         assert!(text.starts_with("an election needs links with added delay or loss"));
     }
 }

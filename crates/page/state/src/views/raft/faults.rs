@@ -37,7 +37,7 @@ pub fn repairs(network: Network) -> Vec<Fault> {
 
 /// Something that can be done to a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Action {
+pub enum MemberAction {
     /// Cuts its links to the other members.
     Isolate,
     /// Restores its links to the other members.
@@ -56,70 +56,72 @@ pub enum Action {
     Lead,
 }
 
-impl Action {
+impl MemberAction {
     /// Returns the actions that apply to a member, the most common first.
-    pub fn available(network: Network, m: &Member) -> Vec<Action> {
-        let link = if network.is_isolated(m) { Action::Reconnect } else { Action::Isolate };
+    pub fn available(network: Network, m: &Member) -> Vec<MemberAction> {
+        let link = if network.is_isolated(m) { MemberAction::Reconnect } else { MemberAction::Isolate };
         let mut actions = match m.role {
             RaftRole::Stopped if m.startup == Startup::Impossible => vec![link],
-            RaftRole::Stopped if m.startup == Startup::Underway => vec![link, Action::Crash],
-            RaftRole::Stopped => vec![Action::Restart, link],
-            _ if network.cluster.is_paused(m) => vec![Action::Resume, Action::Crash, link],
-            _ if m.is_shutting_down() => vec![link, Action::Crash],
-            RaftRole::Follower => vec![link, Action::Crash, Action::Stop, Action::Pause, Action::Lead],
-            _ => vec![link, Action::Crash, Action::Stop, Action::Pause],
+            RaftRole::Stopped if m.startup == Startup::Underway => vec![link, MemberAction::Crash],
+            RaftRole::Stopped => vec![MemberAction::Restart, link],
+            _ if network.cluster.is_paused(m) => vec![MemberAction::Resume, MemberAction::Crash, link],
+            _ if m.is_shutting_down() => vec![link, MemberAction::Crash],
+            RaftRole::Follower => {
+                vec![link, MemberAction::Crash, MemberAction::Stop, MemberAction::Pause, MemberAction::Lead]
+            }
+            _ => vec![link, MemberAction::Crash, MemberAction::Stop, MemberAction::Pause],
         };
         actions.retain(|action| *action != link || network.cluster.members.len() > 1);
         actions
     }
 
     /// Returns the action that a member's row has a button for.
-    pub fn quick(network: Network, m: &Member) -> Option<Action> {
-        Action::available(network, m)
+    pub fn quick(network: Network, m: &Member) -> Option<MemberAction> {
+        MemberAction::available(network, m)
             .into_iter()
-            .find(|action| matches!(action, Action::Crash | Action::Restart))
+            .find(|action| matches!(action, MemberAction::Crash | MemberAction::Restart))
     }
 
     /// Identifies its button, which keeps the focus when it turns into the opposite action.
     pub fn slot(self) -> &'static str {
         match self {
-            Action::Reconnect => Action::Isolate.name(),
-            Action::Restart => Action::Crash.name(),
-            Action::Resume => Action::Pause.name(),
+            MemberAction::Reconnect => MemberAction::Isolate.name(),
+            MemberAction::Restart => MemberAction::Crash.name(),
+            MemberAction::Resume => MemberAction::Pause.name(),
             _ => self.name(),
         }
     }
 
     /// Reports whether an available action can do anything. Without a leader, there is no leadership to transfer.
     pub fn is_enabled(self, network: Network, m: &Member) -> bool {
-        self != Action::Lead || network.transfer_to(m).is_some()
+        self != MemberAction::Lead || network.transfer_to(m).is_some()
     }
 
     /// Returns the name used in `data-do` attributes.
     pub fn name(self) -> &'static str {
         match self {
-            Action::Isolate => "isolate",
-            Action::Reconnect => "reconnect",
-            Action::Crash => "crash",
-            Action::Stop => "stop",
-            Action::Restart => "restart",
-            Action::Pause => "pause",
-            Action::Resume => "resume",
-            Action::Lead => "lead",
+            MemberAction::Isolate => "isolate",
+            MemberAction::Reconnect => "reconnect",
+            MemberAction::Crash => "crash",
+            MemberAction::Stop => "stop",
+            MemberAction::Restart => "restart",
+            MemberAction::Pause => "pause",
+            MemberAction::Resume => "resume",
+            MemberAction::Lead => "lead",
         }
     }
 
     /// Returns the locale key of the action's label.
     pub fn label_key(self) -> Msg {
         match self {
-            Action::Isolate => msg::FAULT_ISOLATE,
-            Action::Reconnect => msg::FAULT_RECONNECT,
-            Action::Crash => msg::FAULT_CRASH,
-            Action::Stop => msg::FAULT_STOP,
-            Action::Restart => msg::FAULT_RESTART,
-            Action::Pause => msg::FAULT_PAUSE,
-            Action::Resume => msg::FAULT_RESUME,
-            Action::Lead => msg::FAULT_LEAD,
+            MemberAction::Isolate => msg::FAULT_ISOLATE,
+            MemberAction::Reconnect => msg::FAULT_RECONNECT,
+            MemberAction::Crash => msg::FAULT_CRASH,
+            MemberAction::Stop => msg::FAULT_STOP,
+            MemberAction::Restart => msg::FAULT_RESTART,
+            MemberAction::Pause => msg::FAULT_PAUSE,
+            MemberAction::Resume => msg::FAULT_RESUME,
+            MemberAction::Lead => msg::FAULT_LEAD,
         }
     }
 
@@ -127,15 +129,15 @@ impl Action {
     pub fn faults(self, network: Network, m: &Member) -> Vec<Fault> {
         let process = m.name.clone();
         match self {
-            Action::Isolate | Action::Reconnect => {
-                network.others(m).map(|peer| set_link(m, peer, self == Action::Isolate)).collect()
+            MemberAction::Isolate | MemberAction::Reconnect => {
+                network.others(m).map(|peer| set_link(m, peer, self == MemberAction::Isolate)).collect()
             }
-            Action::Crash => vec![Fault::Crash { process }],
-            Action::Stop => vec![Fault::Stop { process }],
-            Action::Restart => vec![Fault::Restart { process }],
-            Action::Pause => vec![Fault::Pause { process }],
-            Action::Resume => vec![Fault::Resume { process }],
-            Action::Lead => vec![Fault::Lead { process }],
+            MemberAction::Crash => vec![Fault::Crash { process }],
+            MemberAction::Stop => vec![Fault::Stop { process }],
+            MemberAction::Restart => vec![Fault::Restart { process }],
+            MemberAction::Pause => vec![Fault::Pause { process }],
+            MemberAction::Resume => vec![Fault::Resume { process }],
+            MemberAction::Lead => vec![Fault::Lead { process }],
         }
     }
 }

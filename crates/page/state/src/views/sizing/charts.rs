@@ -3,8 +3,8 @@
 use i18n::{T, msg};
 use protocol::sizing::{self, Latency, Projection, Resource, SAMPLE_SECONDS, Sample};
 
-use super::{Question, Run};
-use crate::components::chart::{ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
+use super::{Question, SizingRun};
+use crate::components::chart::{ChartData, ChartMark, ChartMarkKind, Series, Stroke, Threshold, Unit};
 
 /// The number of intervals on the time axis of a projection.
 const STEPS: u32 = 50;
@@ -22,7 +22,7 @@ impl Question {
     }
 
     /// Returns the measured chart of each run, on the same axes.
-    pub fn charts(self, t: T, runs: &[&Run]) -> Vec<ChartData> {
+    pub fn charts(self, t: T, runs: &[&SizingRun]) -> Vec<ChartData> {
         let end = runs.iter().map(|run| run.plan.parameters.duration_minutes * 60).max().unwrap_or(0);
         let charts: Vec<ChartData> = runs.iter().map(|run| self.data(t, run, end)).collect();
         let min_top = common_top(&charts);
@@ -63,7 +63,7 @@ impl Question {
     }
 
     /// Returns a run's series. The time axis goes on to `end` seconds, so that it stays in place while the chart fills.
-    fn data(self, t: T, run: &Run, end: u32) -> ChartData {
+    fn data(self, t: T, run: &SizingRun, end: u32) -> ChartData {
         let mut times: Vec<f64> = run.samples().iter().map(|sample| sample.seconds.into()).collect();
         let next = run.samples().last().map_or(0, |last| last.seconds + SAMPLE_SECONDS);
         times.extend((next..=end).step_by(SAMPLE_SECONDS as usize).map(f64::from));
@@ -93,13 +93,13 @@ impl Question {
 }
 
 /// A note reports an exceeded quota in words.
-fn mark(mark: &sizing::Mark) -> Option<Mark> {
+fn mark(mark: &sizing::Mark) -> Option<ChartMark> {
     let kind = match mark.kind {
-        sizing::MarkKind::Election => MarkKind::Election,
-        sizing::MarkKind::Compaction => MarkKind::Compaction,
+        sizing::MarkKind::Election => ChartMarkKind::Election,
+        sizing::MarkKind::Compaction => ChartMarkKind::Compaction,
         sizing::MarkKind::QuotaExceeded => return None,
     };
-    Some(Mark { time: mark.seconds.into(), kind })
+    Some(ChartMark { time: mark.seconds.into(), kind })
 }
 
 /// Returns the top of a vertical axis for all these charts. It includes the quota unless that flattens the lines.

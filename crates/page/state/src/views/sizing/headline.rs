@@ -4,7 +4,7 @@ use i18n::headline::{Headline, Tone};
 use i18n::sizing::{self, period};
 use i18n::{T, msg, say, size};
 
-use super::{Interruption, Question, Run, Sizing, Status};
+use super::{Interruption, Question, RunStatus, Sizing, SizingRun};
 
 impl Sizing {
     /// Answers the selected question. The main sentence is about what the chart shows.
@@ -13,9 +13,9 @@ impl Sizing {
             return Headline::new(Tone::Plain, t.s(msg::SIZING_QUESTION), t.s(msg::SIZING_INTRODUCTION));
         };
         let report = match &run.status {
-            Status::Done { report, .. } => report,
-            Status::Interrupted(why, _) => return interruption(t, why),
-            Status::Running(_) => {
+            RunStatus::Done { report, .. } => report,
+            RunStatus::Interrupted(why, _) => return interruption(t, why),
+            RunStatus::Running(_) => {
                 let rest = measured_size(t, run).unwrap_or_else(|| t.s(msg::SIZING_NO_SAMPLES).into());
                 return Headline::new(Tone::Plain, t.s(msg::SIZING_RUNNING), rest);
             }
@@ -39,7 +39,7 @@ impl Sizing {
     }
 }
 
-fn measured_size(t: T, run: &Run) -> Option<String> {
+fn measured_size(t: T, run: &SizingRun) -> Option<String> {
     let last = run.samples().last()?;
     let text = if run.plan.divisor > 1 { msg::SIZING_SIZE_SCALED } else { msg::SIZING_SIZE };
     Some(say!(t, text, size = size(last.db_size_bytes), time = period(t, last.seconds.into())))

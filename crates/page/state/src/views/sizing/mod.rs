@@ -158,7 +158,7 @@ pub enum Interruption {
 
 /// The state of a run.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Status {
+pub enum RunStatus {
     /// The progress has the samples of all updates so far.
     Running(Progress),
     /// It has finished.
@@ -174,20 +174,20 @@ pub enum Status {
 
 /// A run of the sizing lab.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Run {
+pub struct SizingRun {
     /// Counts from 1.
     pub number: u32,
     /// What it measures.
     pub plan: Plan,
     /// How far it has got.
-    pub status: Status,
+    pub status: RunStatus,
 }
 
-impl Run {
+impl SizingRun {
     /// Returns the report of a finished run.
     pub fn report(&self) -> Option<&Report> {
         match &self.status {
-            Status::Done { report, .. } => Some(report),
+            RunStatus::Done { report, .. } => Some(report),
             _ => None,
         }
     }
@@ -200,8 +200,8 @@ impl Run {
     /// Returns the samples taken so far.
     pub fn samples(&self) -> &[Sample] {
         match &self.status {
-            Status::Running(Progress { samples, .. }) | Status::Interrupted(_, samples) => samples,
-            Status::Done { report, .. } => &report.measured.samples,
+            RunStatus::Running(Progress { samples, .. }) | RunStatus::Interrupted(_, samples) => samples,
+            RunStatus::Done { report, .. } => &report.measured.samples,
         }
     }
 
@@ -221,7 +221,7 @@ pub struct Sizing {
     /// The tab of the detail.
     pub tab: SizingTab,
     /// Oldest first. All but the last have a report.
-    pub runs: Vec<Ptr<Run>>,
+    pub runs: Vec<Ptr<SizingRun>>,
     /// The numbers of the selected run, and of the one beside it.
     shown: Option<u32>,
     compared: Option<u32>,
@@ -307,17 +307,17 @@ impl Sizing {
                 if self.runs.len() == MAX_RUNS {
                     self.runs.remove(usize::from(self.compared == Some(self.runs[0].number)));
                 }
-                let status = Status::Running(Progress::default());
-                self.runs.push(Ptr::new(Run { number, plan, status }));
+                let status = RunStatus::Running(Progress::default());
+                self.runs.push(Ptr::new(SizingRun { number, plan, status }));
             }
             SizingAction::Update(number, update) => self.advance(number, |samples| match update {
                 Update::Running(progress) => {
-                    Status::Running(Progress { samples: [samples, progress.samples].concat(), ..progress })
+                    RunStatus::Running(Progress { samples: [samples, progress.samples].concat(), ..progress })
                 }
-                Update::Done { report, csv } => Status::Done { report, csv },
+                Update::Done { report, csv } => RunStatus::Done { report, csv },
             }),
             SizingAction::Interrupt(number, reason) => {
-                self.advance(number, |samples| Status::Interrupted(reason, samples));
+                self.advance(number, |samples| RunStatus::Interrupted(reason, samples));
             }
             SizingAction::Show(number) => {
                 if number.is_some() && self.compared == number {
@@ -347,33 +347,33 @@ impl Sizing {
     }
 
     /// Returns the selected run, after the one that it is compared with.
-    pub fn selected_runs(&self) -> Vec<&Run> {
+    pub fn selected_runs(&self) -> Vec<&SizingRun> {
         let compared = self.shown().and(self.compared());
         compared.into_iter().chain(self.shown()).map(|run| &**run).collect()
     }
 
     /// Returns the run that is in progress.
-    pub fn running(&self) -> Option<(&Run, &Progress)> {
+    pub fn running(&self) -> Option<(&SizingRun, &Progress)> {
         let run = self.runs.last()?;
         match &run.status {
-            Status::Running(progress) => Some((run, progress)),
+            RunStatus::Running(progress) => Some((run, progress)),
             _ => None,
         }
     }
 
     /// Returns the selected run.
-    pub fn shown(&self) -> Option<&Ptr<Run>> {
+    pub fn shown(&self) -> Option<&Ptr<SizingRun>> {
         self.runs.iter().find(|run| Some(run.number) == self.shown)
     }
 
     /// Returns the run that it is compared with.
-    pub fn compared(&self) -> Option<&Ptr<Run>> {
+    pub fn compared(&self) -> Option<&Ptr<SizingRun>> {
         self.runs.iter().find(|run| Some(run.number) == self.compared)
     }
 
-    fn advance(&mut self, number: u32, status: impl FnOnce(Vec<Sample>) -> Status) {
+    fn advance(&mut self, number: u32, status: impl FnOnce(Vec<Sample>) -> RunStatus) {
         let Some((run, progress)) = self.running().filter(|(run, _)| run.number == number) else { return };
-        let run = Run { number, plan: run.plan, status: status(progress.samples.clone()) };
+        let run = SizingRun { number, plan: run.plan, status: status(progress.samples.clone()) };
         self.runs.pop();
         self.runs.push(Ptr::new(run));
     }

@@ -3,7 +3,7 @@ use protocol::query::Member;
 
 use super::*;
 use crate::fixtures::path;
-use crate::stepper::{Position, Stepper, StepperAction};
+use crate::stepper::{Stepper, StepperAction, StepperPosition};
 
 const WRITE: [(Stage, Phase); 6] = [
     (Stage::Http, Phase::Request),
@@ -39,7 +39,7 @@ fn cluster(roles: [RaftRole; 3]) -> Cluster {
 
 fn at(path: &Path, cluster: &Cluster, phase: Phase) -> Diagram {
     let mut stepper = Stepper::default();
-    stepper.apply(StepperAction::Go(None, Position::Phase(phase)));
+    stepper.apply(StepperAction::Go(None, StepperPosition::Phase(phase)));
     Diagram::of(path, cluster, stepper.cursor(path), false)
 }
 
