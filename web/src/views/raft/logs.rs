@@ -129,18 +129,25 @@ impl<'a> Logs<'a> {
     fn text(&self, entries: &Entries, column: Column) -> String {
         let (t, (first, last)) = (self.props.ui.t, entries.range);
         let (n, request) = (num(last - first + 1), self.props.request.as_ref().filter(|_| entries.is_write));
-        match entries.entry {
-            _ if let Some(value) = request.and_then(|path| written_value(&path.explanation)) => value,
-            Some(entry) if entry.size == 0 => t.s(msg::RAFT_LOG_NO_OP).into(),
-            Some(entry) if !entry.is_lease && !self.is_background(column) => label(entry).into(),
-            _ if last < column.1 && self.props.cluster.separate_clusters().is_empty() => {
-                say!(t, msg::RAFT_LOG_UP_TO, n = num(last))
-            }
-            _ if first > column.0 => say!(t, msg::RAFT_LOG_AFTER_SNAPSHOT, n),
-            _ if self.is_background(column) => t.s(msg::RAFT_LOG_BACKGROUND).into(),
-            // The heading has their range.
-            _ if self.is_one_line && !self.is_wide => String::new(),
-            _ => say!(t, msg::RAFT_LOG_ENTRIES, n),
+        let is_background = self.is_background(column);
+        let ends_early = last < column.1 && self.props.cluster.separate_clusters().is_empty();
+        let heading_has_range = self.is_one_line && !self.is_wide;
+        if let Some(value) = request.and_then(|path| written_value(&path.explanation)) {
+            value
+        } else if entries.entry.is_some_and(|entry| entry.size == 0) {
+            t.s(msg::RAFT_LOG_NO_OP).into()
+        } else if let Some(entry) = entries.entry.filter(|entry| !entry.is_lease && !is_background) {
+            label(entry).into()
+        } else if ends_early {
+            say!(t, msg::RAFT_LOG_UP_TO, n = num(last))
+        } else if first > column.0 {
+            say!(t, msg::RAFT_LOG_AFTER_SNAPSHOT, n)
+        } else if is_background {
+            t.s(msg::RAFT_LOG_BACKGROUND).into()
+        } else if heading_has_range {
+            String::new()
+        } else {
+            say!(t, msg::RAFT_LOG_ENTRIES, n)
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The cluster's status: the one line in the top bar that says whether it runs and what is wrong.
 
-use i18n::{T, cluster_events, msg, num, say};
+use i18n::{Msg, T, cluster_events, msg, num, say};
 use protocol::Mode;
 use protocol::query::availability::{Capability, Reason, Works};
 use protocol::query::{Cluster, DataSource};
@@ -66,7 +66,6 @@ pub fn status(t: T, s: &Session) -> (Health, String) {
 /// Names what matters most: failing writes, then a process that is down, then anything else.
 fn problem(t: T, cluster: &Cluster) -> Option<(Health, String)> {
     let writes = cluster.availability.of(Capability::Writes)?;
-    let first_failure = cluster.availability.failures().next().map(|verdict| &verdict.reason);
     let down: Vec<_> = cluster.processes.iter().filter(|p| !p.alive || p.paused).collect();
     let (health, text) = match (writes.works, &writes.reason, down.as_slice()) {
         (_, Reason::NoQuorum { .. }, _) => (Health::Failure, msg::STATUS_NO_QUORUM),
@@ -85,24 +84,29 @@ fn problem(t: T, cluster: &Cluster) -> Option<(Health, String)> {
             return Some((Health::Failure, say!(t, msg::STATUS_SEVERAL_DOWN, n = down.len())));
         }
         (Works::Uncertain, ..) => (Health::Attention, msg::STATUS_WRITES_MAY_FAIL),
-        _ if let Some(Reason::PodsRefused { .. }) = first_failure => {
-            (Health::Attention, msg::STATUS_PODS_REFUSED)
-        }
-        _ if let Some(Reason::PodsAwaitRetry(_)) = first_failure => {
-            (Health::Attention, msg::STATUS_PODS_AWAIT_RETRY)
-        }
-        _ if cluster.availability.is_degraded() => (Health::Attention, msg::WORKS_DEGRADED),
-        _ if cluster.links.iter().any(|link| link.cut) => (Health::Attention, msg::STATUS_LINK_CUT),
-        _ if cluster
-            .availability
-            .of(Capability::CachedReads)
-            .is_some_and(|v| v.reason == Reason::StaleCache) =>
-        {
-            (Health::Attention, msg::STATUS_STALE_CACHE)
-        }
-        _ => return None,
+        _ => (Health::Attention, warning(cluster)?),
     };
     Some((health, t.s(text).into()))
+}
+
+/// Names what is wrong although writes succeed and every process runs.
+fn warning(cluster: &Cluster) -> Option<Msg> {
+    let availability = &cluster.availability;
+    let first_failure = availability.failures().next().map(|verdict| &verdict.reason);
+    let has_cut_link = cluster.links.iter().any(|link| link.cut);
+    let has_stale_cache =
+        availability.of(Capability::CachedReads).is_some_and(|v| v.reason == Reason::StaleCache);
+    if let Some(Reason::PodsRefused { .. }) = first_failure {
+        Some(msg::STATUS_PODS_REFUSED)
+    } else if let Some(Reason::PodsAwaitRetry(_)) = first_failure {
+        Some(msg::STATUS_PODS_AWAIT_RETRY)
+    } else if availability.is_degraded() {
+        Some(msg::WORKS_DEGRADED)
+    } else if has_cut_link {
+        Some(msg::STATUS_LINK_CUT)
+    } else {
+        has_stale_cache.then_some(msg::STATUS_STALE_CACHE)
+    }
 }
 
 /// Describes a recent fault or election and an election in progress, and names the processes that are down.

@@ -32,23 +32,28 @@ impl Page {
         let Some(playing) = self.view.cluster.scenario.clone() else { return };
         let event = session.progress.event;
         let is_present = session.lifecycle == Lifecycle::Ready && !session.is_rewound();
-        let next = match &session.turn {
-            _ if playing.is_resuming && !is_present => return,
-            _ if playing.is_resuming => Some(self.resume_scenario(playing, event)),
-            // An input in the past has abandoned some of the scenario's, or the user has left an example for the past.
-            _ if is_forked || playing.example().is_some() && session.is_rewound() => None,
-            // An input in the past also discards the later events, which can include the end of a step.
-            _ if playing.now.event > session.timeline.newest => {
-                let mut past = playing.past;
-                past.retain(|moment| moment.event <= session.timeline.newest);
-                let now = past.pop().filter(|moment| moment.caption.steps > 0);
-                now.map(|now| Playing { now, past, is_resuming: false })
+        // An input in the past has abandoned some of the scenario's, or the user has left an example for the past.
+        let is_abandoned = is_forked || playing.example().is_some() && session.is_rewound();
+        // An input in the past also discards the later events, which can include the end of a step.
+        let has_lost_events = playing.now.event > session.timeline.newest;
+        let is_due = |turn: &&Turn| is_present && session.in_real_time() && turn.from == playing.now.position;
+        let next = if playing.is_resuming {
+            if !is_present {
+                return;
             }
-            Some(turn) if is_present && session.in_real_time() && turn.from == playing.now.position => {
-                Rc::make_mut(&mut self.session).turn = None;
-                self.take_turn(playing, Turn::clone(turn), event)
-            }
-            _ => return,
+            Some(self.resume_scenario(playing, event))
+        } else if is_abandoned {
+            None
+        } else if has_lost_events {
+            let mut past = playing.past;
+            past.retain(|moment| moment.event <= session.timeline.newest);
+            let now = past.pop().filter(|moment| moment.caption.steps > 0);
+            now.map(|now| Playing { now, past, is_resuming: false })
+        } else if let Some(turn) = session.turn.as_deref().filter(is_due) {
+            Rc::make_mut(&mut self.session).turn = None;
+            self.take_turn(playing, turn.clone(), event)
+        } else {
+            return;
         };
         Rc::make_mut(&mut self.view).cluster.scenario = next;
     }

@@ -53,43 +53,16 @@ pub enum Primary {
 impl Primary {
     /// Determines the button's action from the current state.
     pub fn of(s: &Session, v: &View) -> Primary {
-        let steps = &s.path.steps;
-        let next = v.stepper.next_step(&s.path);
-        let at_newest = next == Some(steps.passed.len());
-        let in_progress = next.is_some() && !steps.finished;
-        let apply = if v.editor.doc.is_script() || s.has_api_server() {
-            Primary::Apply
-        } else {
-            Primary::NoApiServer
-        };
-        let by_message = steps_by_message(s, v);
-        match (s.pending_command(), next.and_then(|next| steps.at(next))) {
-            _ if !s.is_usable() => Primary::Loading,
-            _ if s.stepping() => Primary::Busy,
-            _ if let Some(action) = Primary::in_scenario(s, v) => action,
-            _ if let Some(cursor) = write_cursor(v) => match cursor.next {
-                Some(_) => Primary::NextWrite,
-                None if s.is_rewound() => Primary::ReturnToNow,
-                None if s.paused() => Primary::Resume,
-                None => Primary::LastWrite,
-            },
-            _ if at_newest && s.held().is_some() => Primary::Release,
-            _ if by_message
-                && (!s.is_rewound() || v.cluster.raft.message_stops.contains(&s.progress.event)) =>
-            {
-                Primary::NextMessage
-            }
-            _ if by_message => Primary::ReturnToNow,
-            (_, step) if in_progress => Primary::Next(step),
-            (Some((term, _)), _) => Primary::Follow(term),
-            _ if s.is_rewound() => Primary::ReturnToNow,
-            (_, Some(step)) => Primary::Next(Some(step)),
-            _ if next_object(s).is_some() => Primary::NextObject,
-            _ if v.editor.doc.edited => apply,
-            _ if let Some(command) = s.path.read_back.clone() => Primary::ReadBack(command),
-            _ if s.paused() && next.is_some() => Primary::Resume,
-            _ => apply,
+        if !s.is_usable() {
+            return Primary::Loading;
         }
+        if s.stepping() {
+            return Primary::Busy;
+        }
+        Primary::in_scenario(s, v)
+            .or_else(|| Primary::in_changes(s, v))
+            .or_else(|| Primary::forward(s, v))
+            .unwrap_or_else(|| Primary::after_last_step(s, v))
     }
 
     fn in_scenario(s: &Session, v: &View) -> Option<Primary> {
@@ -99,6 +72,56 @@ impl Primary {
             _ if s.paused() => Primary::ScenarioResume,
             _ => Primary::ScenarioRunning,
         })
+    }
+
+    fn in_changes(s: &Session, v: &View) -> Option<Primary> {
+        Some(match write_cursor(v)?.next {
+            Some(_) => Primary::NextWrite,
+            None if s.is_rewound() => Primary::ReturnToNow,
+            None if s.paused() => Primary::Resume,
+            None => Primary::LastWrite,
+        })
+    }
+
+    /// Returns the action that moves on through a request, the Raft messages or the timeline, if any is left.
+    fn forward(s: &Session, v: &View) -> Option<Primary> {
+        let steps = &s.path.steps;
+        let next = v.stepper.next_step(&s.path);
+        let step = next.and_then(|next| steps.at(next));
+        let is_at_hold = next == Some(steps.passed.len()) && s.held().is_some();
+        let in_progress = next.is_some() && !steps.finished;
+        if is_at_hold {
+            Some(Primary::Release)
+        } else if steps_by_message(s, v) {
+            let can_step = !s.is_rewound() || v.cluster.raft.message_stops.contains(&s.progress.event);
+            Some(if can_step { Primary::NextMessage } else { Primary::ReturnToNow })
+        } else if in_progress {
+            Some(Primary::Next(step))
+        } else if let Some((term, _)) = s.pending_command() {
+            Some(Primary::Follow(term))
+        } else if s.is_rewound() {
+            Some(Primary::ReturnToNow)
+        } else if step.is_some() {
+            Some(Primary::Next(step))
+        } else {
+            next_object(s).map(|_| Primary::NextObject)
+        }
+    }
+
+    /// Returns the action once there is nothing left to step through. Applying an edit comes before anything else.
+    fn after_last_step(s: &Session, v: &View) -> Primary {
+        let doc = &v.editor.doc;
+        let apply = if doc.is_script() || s.has_api_server() { Primary::Apply } else { Primary::NoApiServer };
+        let is_paused_at_end = s.paused() && v.stepper.next_step(&s.path).is_some();
+        if doc.edited {
+            apply
+        } else if let Some(command) = &s.path.read_back {
+            Primary::ReadBack(command.clone())
+        } else if is_paused_at_end {
+            Primary::Resume
+        } else {
+            apply
+        }
     }
 
     /// Reports whether the button moves forward by a step, which the right arrow key also does.
