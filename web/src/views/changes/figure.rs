@@ -8,8 +8,9 @@ use yew::prelude::*;
 use crate::components::size::Size;
 use crate::components::writer::sign;
 use crate::effects::query::use_query;
+use crate::state::components::motion::Point;
 use crate::state::views::changes::ChangesAction;
-use crate::state::views::changes::arrow::{Curve, Point};
+use crate::state::views::changes::arrow::Curve;
 use crate::state::views::changes::grid::{Form, Grid, HEAD, MARGIN};
 use crate::ui::{Icon, Ui, icon};
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use protocol::ViewKind;
 use protocol::query::FileEntry;
 
+use crate::components::documents::Doc;
 use crate::components::files::FilesAction;
 use crate::components::files::rules::{HOME, Taken, abbreviate, file_name, parent};
 use crate::components::files::upload::UploadTarget;
@@ -21,32 +22,21 @@ impl View {
             FilesAction::Focus(selector) => self.files.focus = selector,
             FilesAction::Discard(path) => {
                 self.editor.drafts.remove(&path);
-                for doc in self
-                    .editor
-                    .aside
-                    .iter_mut()
-                    .chain([&mut self.editor.doc])
-                    .filter(|doc| doc.is_file(&path))
-                {
-                    doc.edited = false;
-                }
+                self.docs_of(&path).for_each(|doc| doc.edited = false);
             }
             FilesAction::Renamed { from, to } => {
                 self.editor.drafts.remove(&to);
                 if let Some(draft) = self.editor.drafts.remove(&from) {
                     self.editor.drafts.insert(to.clone(), draft);
                 }
-                for doc in self
-                    .editor
-                    .aside
-                    .iter_mut()
-                    .chain([&mut self.editor.doc])
-                    .filter(|doc| doc.is_file(&from))
-                {
-                    doc.path.clone_from(&to);
-                }
+                self.docs_of(&from).for_each(|doc| doc.path.clone_from(&to));
             }
         }
+    }
+
+    /// Iterates over the open document and the one set aside, if they are of this file.
+    fn docs_of(&mut self, path: &str) -> impl Iterator<Item = &mut Doc> {
+        self.editor.aside.iter_mut().chain([&mut self.editor.doc]).filter(move |doc| doc.is_file(path))
     }
 
     /// Returns the folder to list, which also receives new files: the file list's if it is open, or else the

@@ -1,7 +1,6 @@
 //! Routes an arrow of the Changes diagram so that it does not seem to touch a third write.
 
-/// A position in px, from the top left.
-pub type Point = (f64, f64);
+use crate::components::motion::Point;
 
 /// The distance from the centre of a mark at which an arrow starts or ends, and which it keeps from other marks.
 const CLEARANCE: f64 = 12.0;

@@ -2,7 +2,7 @@
 
 use protocol::explanation::changes::{Mark, Space};
 
-use super::arrow::Point;
+use crate::components::motion::Point;
 
 /// The height of the line above the rows.
 pub const HEAD: i32 = 20;
