@@ -92,7 +92,7 @@ impl Keys {
             return;
         }
         if command && matches!(e.key().as_str(), "k" | "K") && !within(e, ".xterm") {
-            self.ui.dispatch(ViewAction::Frame(FrameAction::Palette(!self.view.frame.palette)));
+            self.ui.dispatch(FrameAction::Palette(!self.view.frame.palette));
             e.prevent_default();
             return;
         }
@@ -160,21 +160,21 @@ impl Keys {
         if self.view.panel.is_some() {
             self.ui.dispatch(ViewAction::Panel(None));
         } else if self.view.frame.expanded {
-            self.ui.frame(FrameAction::Expand(false));
+            self.ui.dispatch(FrameAction::Expand(false));
         } else if self.view.learn.is_some() {
             self.ui.dispatch(ViewAction::Learn(None));
             focus("[data-do=learn], [data-page=learn]");
         } else if self.view.frame.presenting && !host::embedded() {
-            self.ui.frame(FrameAction::Present(false));
+            self.ui.dispatch(FrameAction::Present(false));
         } else if self.chosen().is_some() {
             self.ui.dispatch(HighlightAction::Pin(None));
         } else if self.view.stepper.stage_selected(&self.session.path) {
-            self.ui.stepper(StepperAction::Go(self.session.trace(), StepperPosition::Latest));
+            self.ui.dispatch(StepperAction::Go(self.session.trace(), StepperPosition::Latest));
         } else if self.session.is_rewound() {
             self.ui.dispatch(SteppingIntent::Last);
         } else if stored && (self.view.cluster.keys.at.is_some() || self.view.cluster.keys.revision.is_some())
         {
-            self.ui.dispatch(ViewAction::Keys(KeysAction::At(None)));
+            self.ui.dispatch(KeysAction::At(None));
         }
     }
 
@@ -223,11 +223,11 @@ impl Keys {
             }
             "y" | "Y" => {
                 let editing = exists(".editor-pane:not([hidden])");
-                ui.frame(FrameAction::Show(if editing { Tab::Detail } else { Tab::Editor }));
+                ui.dispatch(FrameAction::Show(if editing { Tab::Detail } else { Tab::Editor }));
             }
-            "+" | "=" if frame.presenting => ui.frame(FrameAction::Resize(1)),
-            "-" if frame.presenting => ui.frame(FrameAction::Resize(-1)),
-            "p" | "P" if !host::embedded() => ui.frame(FrameAction::Present(!frame.presenting)),
+            "+" | "=" if frame.presenting => ui.dispatch(FrameAction::Resize(1)),
+            "-" if frame.presenting => ui.dispatch(FrameAction::Resize(-1)),
+            "p" | "P" if !host::embedded() => ui.dispatch(FrameAction::Present(!frame.presenting)),
             "?" => ui.dispatch(ViewAction::TogglePanel(Panel::Help)),
             _ => return false,
         }
@@ -238,7 +238,7 @@ impl Keys {
     pub fn terminal(&self, at: Option<usize>) {
         let frame = &self.view.frame;
         let id = at.map_or(frame.terminal, |at| frame.terminals[(at + 1) % frame.terminals.len()]);
-        self.ui.frame(FrameAction::Show(Tab::Terminal(id)));
+        self.ui.dispatch(FrameAction::Show(Tab::Terminal(id)));
         terminals::focus(id);
     }
 

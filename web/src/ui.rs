@@ -7,9 +7,6 @@ pub use crate::state::components::icon::Icon;
 use crate::state::frame::parts::ViewParts;
 use crate::state::learn::Guidance;
 use crate::state::page::Message;
-use crate::state::stepper::StepperAction;
-use crate::state::view::ViewAction;
-use crate::state::view::frame::FrameAction;
 use crate::store::Dispatcher;
 use i18n::T;
 
@@ -49,22 +46,6 @@ impl Ui {
     /// Reports whether the learner is to find the cause of a fault.
     pub fn in_incident(&self) -> bool {
         self.guidance == Guidance::Incident
-    }
-
-    /// Changes the frame.
-    pub fn frame(&self, action: FrameAction) {
-        self.dispatch(ViewAction::Frame(action));
-    }
-
-    /// Changes the position in the followed request, or the stepping options.
-    pub fn stepper(&self, action: StepperAction) {
-        self.dispatch(ViewAction::Stepper(action));
-    }
-
-    /// Returns a click handler that changes the frame.
-    pub fn on_frame(&self, action: FrameAction) -> Callback<MouseEvent> {
-        let ui = self.clone();
-        Callback::from(move |_| ui.frame(action))
     }
 }
 

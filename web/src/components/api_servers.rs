@@ -69,7 +69,7 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
 
 /// Renders a link to the view that explains each disagreement.
 fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
-    let (t, view) = (ui.t, ui.dispatcher.clone());
+    let t = ui.t;
     let lagging: Vec<_> =
         all.iter().enumerate().filter_map(|(i, server)| Some((i, server.lagging_caches.first()?))).collect();
     let lag = lagging.first().map(|&(index, resource)| {
@@ -87,7 +87,7 @@ fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
                 <button
                     class="link"
                     data-cell="encryption-differs"
-                    onclick={move |_| view.dispatch(ViewAction::Show(ViewKind::Encryption))}
+                    onclick={ui.on(ViewAction::Show(ViewKind::Encryption))}
                 >
                     { t.s(msg::SERVERS_DIFFER) }
                 </button>

@@ -62,10 +62,9 @@ pub fn diff_view(props: &Props) -> Html {
             LineKind::Folded => ("folded", "…", Some(msg::DIFF_FOLDED)),
             LineKind::Invalid => ("invalid", "✕", Some(msg::DIFF_INVALID)),
         };
-        let (link, path) = (props.ui.dispatcher.clone(), std::rc::Rc::<str>::from(line.path.as_str()));
-        let (pin, pinned) = (link.clone(), path.clone());
+        let path = std::rc::Rc::<str>::from(line.path.as_str());
         let is_field = line.kind != LineKind::Context && !line.path.is_empty();
-        let onclick = is_field.then_some(move |_| pin.dispatch(HighlightAction::Toggle(pinned.clone())));
+        let onclick = is_field.then(|| props.ui.on(HighlightAction::Toggle(path.clone())));
         let linked = line.kind != LineKind::Context && highlight.is(&line.path);
         let text = match linked.then(|| split_value(line, lines)).flatten() {
             Some((key, value)) => html! { <>{ key }<span class="highlighted">{ value }</span></> },
@@ -75,7 +74,7 @@ pub fn diff_view(props: &Props) -> Html {
             <li
                 class={classes!(class, linked.then_some("linked"))}
                 title={line.path.clone()}
-                onmouseenter={move |_| link.dispatch(HighlightAction::Hover(Some(path.clone())))}
+                onmouseenter={props.ui.on(HighlightAction::Hover(Some(path)))}
             >
                 <span class="sign" aria-hidden="true">{ mark }</span>
                 { name.map(|name| html! { <span class="visually-hidden">{ t.s(name) }</span> }) }
@@ -93,7 +92,7 @@ pub fn diff_view(props: &Props) -> Html {
             </li>
         }
     };
-    let (link, list) = (props.ui.dispatcher.clone(), use_node_ref());
+    let list = use_node_ref();
     let (expanded, focus) = (expanded.setter(), list.clone());
     let expand = move |_| {
         // The button is about to disappear.
@@ -111,7 +110,7 @@ pub fn diff_view(props: &Props) -> Html {
         <div
             class="yaml-diff"
             data-part={props.part}
-            onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}
+            onmouseleave={props.ui.on(HighlightAction::Hover(None))}
         >
             <ol ref={list} tabindex="-1" {onkeydown}>
                 { for shown.clone().zip(&lines[shown.clone()]).map(line) }

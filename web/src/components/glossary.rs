@@ -48,8 +48,7 @@ pub fn prose(props: &ProseProps) -> Html {
     let mut out = Vec::new();
     while let Some((start, end, at)) = next_term(rest, &glossary.0, &linked) {
         let term = &glossary.0[at];
-        let (view, id) = (props.ui.dispatcher.clone(), term.id.clone());
-        let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Glossary(id.clone())));
+        let open = props.ui.on(ViewAction::Glossary(term.id.clone()));
         out.push(html! {
             <>
                 { &rest[..start] }
@@ -90,8 +89,7 @@ pub fn glossary_panel(props: &Props) -> Html {
     let fits = |term: &&Term| {
         search.is_empty() || [&term.term, &term.text].iter().any(|text| text.to_lowercase().contains(&search))
     };
-    let view = props.ui.dispatcher.clone();
-    let keys = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Help))));
+    let keys = props.ui.on(ViewAction::Panel(Some(Panel::Help)));
     html! {
         <>
             <p><button class="button small" onclick={keys}>{ t.s(msg::HELP_TITLE) }</button></p>

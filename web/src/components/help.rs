@@ -43,8 +43,7 @@ pub const KEYS: [(&str, Msg); 28] = [
 /// Renders the list of shortcuts.
 pub fn help(ui: &Ui) -> Html {
     let t = ui.t;
-    let view = ui.dispatcher.clone();
-    let words = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Glossary))));
+    let words = ui.on(ViewAction::Panel(Some(Panel::Glossary)));
     html! {
         <>
             <p>

@@ -42,7 +42,7 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
 /// Says that what the user has chosen waits for the engine, unless the start screen says so.
 pub fn launch(ui: &Ui, session: &Session, view: &View) -> Option<Html> {
     view.launch.as_ref().filter(|launch| !launch.is_on_start_screen() && !session.has_cluster())?;
-    let (t, view) = (ui.t, ui.dispatcher.clone());
+    let t = ui.t;
     Some(html! {
         <div class="notice left" data-cell="launch">
             <span role="status">{ t.s(msg::LEARN_QUEUED) }</span>
@@ -52,7 +52,7 @@ pub fn launch(ui: &Ui, session: &Session, view: &View) -> Option<Html> {
                 aria-label={t.s(msg::NOW_LOADING)}
             />
             <span class="spacer" />
-            <button class="button small" onclick={move |_| view.dispatch(ViewAction::Launch(None))}>
+            <button class="button small" onclick={ui.on(ViewAction::Launch(None))}>
                 { t.s(msg::COURSE_RESET_CANCEL) }
             </button>
         </div>

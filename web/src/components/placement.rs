@@ -84,11 +84,8 @@ pub fn open_in_storage(
     let (view, key, revision) = (ui.dispatcher.clone(), row.etcd_key.clone(), Some(row.revision));
     let index = member.and_then(|name| cluster.members.iter().position(|m| m.name == name));
     Callback::from(move |_| {
-        index.into_iter().for_each(|index| view.dispatch(ViewAction::Storage(StorageAction::Member(index))));
-        view.dispatch(ViewAction::Storage(StorageAction::Page(Some(PageRef::Row {
-            key: key.clone(),
-            revision,
-        }))));
+        index.into_iter().for_each(|index| view.dispatch(StorageAction::Member(index)));
+        view.dispatch(StorageAction::Page(Some(PageRef::Row { key: key.clone(), revision })));
         view.dispatch(ViewAction::Show(ViewKind::Storage));
     })
 }

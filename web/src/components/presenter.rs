@@ -61,7 +61,7 @@ pub fn presenter(props: &Props) -> Html {
         // In full screen the browser handles Esc itself.
         let listener = EventListener::new(&document(), "fullscreenchange", move |_| {
             if document().fullscreen_element().is_none() {
-                ui.frame(FrameAction::Present(false));
+                ui.dispatch(FrameAction::Present(false));
             }
         });
         move || {
@@ -105,7 +105,7 @@ pub fn presenter(props: &Props) -> Html {
                 <button
                     class="button quiet small"
                     data-do="stop-presenting"
-                    onclick={props.ui.on_frame(FrameAction::Present(false))}
+                    onclick={props.ui.on(FrameAction::Present(false))}
                 >
                     { t.s(if props.show.is_some() { msg::PRESENT_LEAVE } else { msg::PRESENT_STOP }) }
                 </button>

@@ -49,7 +49,7 @@ pub fn tab_list(props: &Props) -> Html {
                 _ => return,
             };
             e.prevent_default();
-            ui.frame(FrameAction::Show(tabs[next]));
+            ui.dispatch(FrameAction::Show(tabs[next]));
             if let Some(button) = list.cast::<web_sys::Element>().and_then(|l| l.children().item(next as u32))
             {
                 let _ = button.unchecked_into::<web_sys::HtmlElement>().focus();
@@ -69,7 +69,7 @@ pub fn tab_list(props: &Props) -> Html {
                         data-tab={name(item.tab)}
                         aria-selected={selected.to_string()}
                         tabindex={if selected { "0" } else { "-1" }}
-                        onclick={props.ui.on_frame(FrameAction::Show(item.tab))}
+                        onclick={props.ui.on(FrameAction::Show(item.tab))}
                     >
                         if let Some(abbreviation) = &item.abbreviation {
                             <span aria-hidden="true">{ abbreviation }</span>

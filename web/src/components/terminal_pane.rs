@@ -75,13 +75,13 @@ pub fn terminal_pane(props: &Props) -> Html {
 
 fn note(props: &Props) -> Option<Html> {
     let id = props.id;
-    let (t, view) = (props.ui.t, props.ui.dispatcher.clone());
+    let t = props.ui.t;
     let content = match props.busy {
         true if props.waits_for_editor => html! {
             <button
                 class="link"
                 data-do="asked"
-                onclick={move |_| view.dispatch(ViewAction::Editor(DocumentAction::ShowQueued(id)))}
+                onclick={props.ui.on(ViewAction::Editor(DocumentAction::ShowQueued(id)))}
             >
                 { t.s(msg::TERMINAL_ASKED) }
             </button>
@@ -135,7 +135,7 @@ fn screen(props: &ScreenProps) -> Html {
             let complete =
                 Closure::<dyn FnMut(String, u32)>::new(move |line, at| terminals::complete(id, line, at));
             let leave = Closure::<dyn FnMut(bool)>::new(crate::dom::next_region);
-            let used = Closure::<dyn FnMut(u16)>::new(move |rows| ui.frame(FrameAction::Rows(id, rows)));
+            let used = Closure::<dyn FnMut(u16)>::new(move |rows| ui.dispatch(FrameAction::Rows(id, rows)));
             if let Some(element) = node.cast::<web_sys::HtmlElement>() {
                 let hooks = Hooks::new()
                     .function("line", line.as_ref().unchecked_ref())

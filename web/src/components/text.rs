@@ -150,13 +150,9 @@ fn piece(props: &LineProps, highlight: &Highlight, piece: &Piece) -> Html {
         return html! { <span class="yaml-key">{ piece.text.clone() }</span> };
     };
     let path = field.clone();
-    let (link, over) = (props.ui.dispatcher.clone(), path.clone());
-    let enter =
-        Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Hover(Some(over.clone()))));
-    let link = props.ui.dispatcher.clone();
-    let leave = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Hover(None)));
-    let link = props.ui.dispatcher.clone();
-    let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.clone())));
+    let enter = props.ui.on(HighlightAction::Hover(Some(path.clone())));
+    let leave = props.ui.on(HighlightAction::Hover(None));
+    let click = props.ui.on(HighlightAction::Toggle(path));
     // A certificate or a token is one very long word. It starts on the line of its name and wraps anywhere.
     let long = piece.text.len() > 64 && !piece.text.contains(' ');
     let class = classes!(long.then_some("long"), highlight.is(field).then_some("highlighted"));

@@ -118,9 +118,9 @@ pub fn view_layout(props: &Props) -> Html {
 
 /// Renders the button that restarts the stopped members, or else opens Raft.
 fn way_back(ui: &Ui, cluster: &Cluster, tone: Tone) -> Html {
-    let (t, ui, restarts) = (ui.t, ui.clone(), restart_members(cluster));
+    let (t, restarts) = (ui.t, restart_members(cluster));
     if tone == Tone::Stale || restarts.is_empty() {
-        let onclick = move |_| ui.dispatch(ViewAction::Open(ViewKind::Raft));
+        let onclick = ui.on(ViewAction::Open(ViewKind::Raft));
         return html! {
             <button class="button small" data-do="open-raft" {onclick}>{ t.s(msg::LINE_OPEN_RAFT) }</button>
         };

@@ -36,8 +36,7 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
             if let Some(kind) = address::named() {
                 dispatcher.dispatch(ViewAction::Show(kind));
                 if kind == ViewKind::Sizing {
-                    dispatcher
-                        .dispatch(ViewAction::Sizing(SizingAction::Set(Form::from_params(host::param))));
+                    dispatcher.dispatch(SizingAction::Set(Form::from_params(host::param)));
                 }
                 // Back leads from one answer's cluster to another's, but never out of a lesson or the user's own.
                 if let Some(answer) = host::param("answer").filter(|_| shows_answer) {

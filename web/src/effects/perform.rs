@@ -111,7 +111,7 @@ pub fn perform(page: &Dispatcher, effect: Effect) {
         Effect::AddDraft(add, text) => add.call(text),
         Effect::Download(name, bytes) => download(&name, &bytes),
         Effect::SavePicture(name) => host::then(save_picture(&name), move |failure| {
-            page.dispatch(ViewAction::Frame(FrameAction::Picture(false)));
+            page.dispatch(FrameAction::Picture(false));
             if let Some(reason) = failure.as_string() {
                 page.dispatch(SessionAction::Notify(Topic::PictureFailed, reason));
             }

@@ -190,7 +190,7 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
             </button>
         }
     };
-    let action = |name, label, picture, action| button(name, t.s(label).into(), picture, ui.on_frame(action));
+    let action = |name, label, picture, action| button(name, t.s(label).into(), picture, ui.on(action));
     let close = ui.on(CommandIntent::CloseTerminal(id));
     let is_drawer = matches!(layout.dock, layout::Dock::Row | layout::Dock::Tabs);
     let (expand, expand_icon) = match layout.expanded {
@@ -216,7 +216,7 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
                     data-do="drawer"
                     aria-label={t.s(msg::DOCK_LABEL)}
                     aria-expanded={frame.drawer_open.to_string()}
-                    onclick={ui.on_frame(FrameAction::Drawer(!frame.drawer_open))}
+                    onclick={ui.on(FrameAction::Drawer(!frame.drawer_open))}
                 >
                     { icon(if frame.drawer_open { Icon::ChevronDown } else { Icon::ChevronUp }) }
                 </button>
@@ -227,7 +227,7 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
 
 fn width_splitter(Props { ui, layout, .. }: &Props) -> Html {
     let resize = ui.clone();
-    let onchange = Callback::from(move |width| resize.frame(FrameAction::SideWidth(width)));
+    let onchange = Callback::from(move |width| resize.dispatch(FrameAction::SideWidth(width)));
     html! {
         <Splitter
             label={ui.t.s(msg::DOCK_WIDTH)}
@@ -242,7 +242,7 @@ fn width_splitter(Props { ui, layout, .. }: &Props) -> Html {
 fn height_splitter(Props { ui, layout, .. }: &Props) -> Html {
     let (resize, in_lesson) = (ui.clone(), layout.mode == Mode::Lesson);
     let onchange = Callback::from(move |height| {
-        resize.frame(if in_lesson {
+        resize.dispatch(if in_lesson {
             FrameAction::LessonHeight(height)
         } else {
             FrameAction::TerminalHeight(height)

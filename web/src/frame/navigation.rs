@@ -123,12 +123,11 @@ pub fn pages(ui: &Ui, view: &View) -> Html {
         let onclick = Callback::from(move |_| {
             ui.dispatch(ViewAction::Panel(None));
             ui.dispatch(ViewAction::Open(kind));
-            ui.frame(action);
+            ui.dispatch(action);
         });
         item(name, picture, label, is_current && view.shows_view(), onclick)
     };
-    let dispatcher = ui.dispatcher.clone();
-    let learn = Callback::from(move |_| dispatcher.dispatch(ViewAction::Learn(Some(LearnPage::Index))));
+    let learn = ui.on(ViewAction::Learn(Some(LearnPage::Index)));
     let (editor, terminal) =
         (FrameAction::Show(Tab::Editor), FrameAction::Show(Tab::Terminal(frame.terminal)));
     html! {

@@ -356,7 +356,7 @@ pub fn palette(props: &Props) -> Html {
     let at = (*chosen).min(count.saturating_sub(1));
     let close = {
         let view = props.ui.dispatcher.clone();
-        move || view.dispatch(ViewAction::Frame(FrameAction::Palette(false)))
+        move || view.dispatch(FrameAction::Palette(false))
     };
     let oninput = {
         let (text, chosen) = (text.clone(), chosen.clone());

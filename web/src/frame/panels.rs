@@ -51,8 +51,8 @@ pub fn sheet(props: &Props) -> Html {
         }
     });
     let Props { ui, view, .. } = props;
-    let (t, dispatcher) = (ui.t, ui.dispatcher.clone());
-    let close = Callback::from(move |_: MouseEvent| dispatcher.dispatch(ViewAction::Panel(None)));
+    let t = ui.t;
+    let close = ui.on(ViewAction::Panel(None));
     let section = use_state(|| 0);
     let (title, body) = match props.panel {
         Panel::Files => (t.s(msg::PANEL_FILES), html! { <FileList ui={ui.clone()} view={view.clone()} /> }),

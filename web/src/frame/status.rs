@@ -22,7 +22,6 @@ pub fn button(ui: &Ui, session: &Session, view: &View) -> Html {
         Health::Attention => "attention",
         Health::Failure => "failure",
     };
-    let dispatcher = ui.dispatcher.clone();
     html! {
         <button
             class="button quiet status"
@@ -30,7 +29,7 @@ pub fn button(ui: &Ui, session: &Session, view: &View) -> Html {
             data-health={health}
             aria-haspopup="dialog"
             aria-expanded={(view.panel == Some(Panel::Cluster)).to_string()}
-            onclick={move |_| dispatcher.dispatch(ViewAction::TogglePanel(Panel::Cluster))}
+            onclick={ui.on(ViewAction::TogglePanel(Panel::Cluster))}
         >
             <i class="dot" />
             <span data-cell="status" aria-live="polite">{ text }</span>

@@ -79,7 +79,7 @@ pub fn top_bar(props: &Props) -> Html {
                         <button
                             class="button quiet"
                             data-do={name}
-                            onclick={ui.on_frame(FrameAction::ToggleAllControls)}
+                            onclick={ui.on(FrameAction::ToggleAllControls)}
                         >
                             { t.s(title) }
                         </button>

@@ -13,16 +13,15 @@ use crate::ui::{Icon, Ui, icon};
 
 /// Renders the button that returns to the running lesson, or else starts the `next` one.
 fn continue_button(ui: &Ui, next: &Lesson, label: &str, size: Option<&'static str>) -> Html {
-    let (view, launch) = (ui.dispatcher.clone(), Launch::Lesson(next.id.clone()));
-    let onclick = move |_| view.dispatch(ViewAction::Launch(Some(launch.clone())));
+    let launch = Launch::Lesson(next.id.clone());
+    let onclick = ui.on(ViewAction::Launch(Some(launch)));
     let class = classes!("button", size, (!ui.in_lesson()).then_some("primary"));
     html! { <button {class} data-do="next-lesson" {onclick}>{ label }</button> }
 }
 
 /// Renders the button that leaves Learn for the running lesson.
 pub fn back_button(ui: &Ui) -> Option<Html> {
-    let view = ui.dispatcher.clone();
-    let onclick = move |_| view.dispatch(ViewAction::Learn(None));
+    let onclick = ui.on(ViewAction::Learn(None));
     ui.in_lesson().then(|| {
         html! {
             <button class="button primary" data-do="back-to-lesson" {onclick}>

@@ -62,8 +62,7 @@ fn item(ui: &Ui, hit: &Hit, catalog: &Catalog) -> Html {
 
 fn scenario_button(ui: &Ui, id: &str, catalog: &Catalog) -> Option<Html> {
     catalog.answer(id)?.scenario.as_ref()?;
-    let (view, launch) =
-        (ui.dispatcher.clone(), Launch::Scenario { answer: id.to_owned(), keep_running: false });
-    let onclick = move |_| view.dispatch(ViewAction::Launch(Some(launch.clone())));
+    let launch = Launch::Scenario { answer: id.to_owned(), keep_running: false };
+    let onclick = ui.on(ViewAction::Launch(Some(launch)));
     Some(html! { <button class="button small" {onclick}>{ ui.t.s(msg::SEARCH_SCENARIO) }</button> })
 }

@@ -53,12 +53,11 @@ pub fn teach(props: &Props) -> Html {
 
 fn tabs(ui: &Ui, current: TeachTab) -> Html {
     let button = |tab: TeachTab| {
-        let view = ui.dispatcher.clone();
         html! {
             <button
                 data-teach={tab.id()}
                 aria-current={(tab == current).then_some("page")}
-                onclick={move |_| view.dispatch(ViewAction::Teach(Some(tab)))}
+                onclick={ui.on(ViewAction::Teach(Some(tab)))}
             >
                 { ui.t.s(title(tab)) }
             </button>

@@ -72,7 +72,6 @@ pub fn scripts(Props { ui }: &Props) -> Html {
     let section = |title, picture, items: Html| {
         html! { <section class="card"><h2>{ icon(picture) }{ t.s(title) }</h2><ul>{ items }</ul></section> }
     };
-    let view = ui.dispatcher.clone();
     html! {
         <div class="scripts scroll fill">
             <p>
@@ -80,7 +79,7 @@ pub fn scripts(Props { ui }: &Props) -> Html {
                 { " " }
                 <button
                     class="link"
-                    onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}
+                    onclick={ui.on(ViewAction::Teach(Some(TeachTab::Editor)))}
                 >
                     { t.s(msg::PRESENT_OWN) }
                 </button>

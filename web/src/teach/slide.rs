@@ -198,8 +198,7 @@ pub fn preparing(t: T) -> Html {
 /// Renders the bar that leads back to the script, or ends the presentation.
 pub fn bar(ui: &Ui, show: &Show, is_presenting: bool) -> Html {
     let t = ui.t;
-    let resume =
-        if is_presenting { ui.on(SlideIntent::Forward) } else { ui.on_frame(FrameAction::Present(true)) };
+    let resume = if is_presenting { ui.on(SlideIntent::Forward) } else { ui.on(FrameAction::Present(true)) };
     html! {
         <div class="notice left" data-cell="off-script">
             <span class="spacer" role="status">

@@ -80,6 +80,7 @@ impl Highlight {
 }
 
 /// A change to the [`Highlight`].
+#[derive(Clone)]
 pub enum HighlightAction {
     /// The pointer or the cursor has entered or left a field.
     Hover(Option<Rc<str>>),

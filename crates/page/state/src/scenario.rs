@@ -32,6 +32,7 @@ pub struct Playing {
 }
 
 /// A change to the scenario.
+#[derive(Clone)]
 pub enum ScenarioAction {
     /// Replaces any scenario with this one. It begins once the cluster is in the present.
     Start(Position),

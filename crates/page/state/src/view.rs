@@ -190,6 +190,7 @@ impl Default for ClusterView {
 }
 
 /// A change to the [`View`].
+#[derive(Clone)]
 pub enum ViewAction {
     /// The user has chosen a language.
     Lang(Lang),

@@ -50,7 +50,7 @@ pub fn file_buttons(Props { ui, doc, ready }: &Props) -> Html {
 
 /// Renders the button that opens the list of files.
 pub fn files_button(ui: &Ui) -> Html {
-    let (label, view) = (ui.t.s(msg::PANEL_FILES), ui.dispatcher.clone());
+    let label = ui.t.s(msg::PANEL_FILES);
     html! {
         <button
             class="button quiet small"
@@ -58,7 +58,7 @@ pub fn files_button(ui: &Ui) -> Html {
             aria-label={label}
             aria-haspopup="dialog"
             title={label}
-            onclick={move |_| view.dispatch(ViewAction::TogglePanel(Panel::Files))}
+            onclick={ui.on(ViewAction::TogglePanel(Panel::Files))}
         >
             { icon(Icon::FileCode) }
             { icon(Icon::ChevronDown) }

@@ -161,8 +161,8 @@ fn progress(t: T, number: u16, steps: u16) -> Html {
 /// Names the exercise's place in an assignment of several, and opens their list.
 fn assignment_link(ui: &Ui, course: &Course) -> Option<Html> {
     let (assignment, index) = course.position().filter(|(assignment, _)| assignment.exercises.len() > 1)?;
-    let (number, all, view) = (index + 1, assignment.exercises.len(), ui.dispatcher.clone());
-    let onclick = move |_| view.dispatch(ViewAction::Learn(Some(LearnPage::Index)));
+    let (number, all) = (index + 1, assignment.exercises.len());
+    let onclick = ui.on(ViewAction::Learn(Some(LearnPage::Index)));
     let label = say!(ui.t, msg::ASSIGNMENT_AT, n = number, all);
     Some(html! { <button class="link label" data-do="assignment" {onclick}>{ label }</button> })
 }

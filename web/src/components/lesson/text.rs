@@ -54,9 +54,7 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
             match [text, &text.to_lowercase()].iter().find_map(|t| next_term(t, &glossary.0, &[])) {
                 Some((.., at)) => {
                     let term = &glossary.0[at];
-                    let (view, id) = (ui.dispatcher.clone(), term.id.clone());
-                    let open =
-                        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Glossary(id.clone())));
+                    let open = ui.on(ViewAction::Glossary(term.id.clone()));
                     html! {
                         <button type="button" class="term" title={term.text.clone()} onclick={open}>
                             { text }

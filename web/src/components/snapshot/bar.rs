@@ -92,27 +92,24 @@ pub fn snapshot_bar(props: &Props) -> Html {
                 </>
             },
         ),
-        FileStatus::Open(file) if view.shown_file().is_none() => {
-            let dispatcher = ui.dispatcher.clone();
-            (
-                "hidden",
-                html! {
-                    <>
-                        <span class="about" role="status">
-                            { say!(t, msg::SNAPSHOT_SIMULATED, name = file.name) }
-                        </span>
-                        <button
-                            class="button small"
-                            data-do="snapshot-show"
-                            onclick={move |_| dispatcher.dispatch(ViewAction::Show(ViewKind::Storage))}
-                        >
-                            { t.s(msg::SNAPSHOT_SHOW) }
-                        </button>
-                        { close(t.s(msg::SNAPSHOT_CLOSE)) }
-                    </>
-                },
-            )
-        }
+        FileStatus::Open(file) if view.shown_file().is_none() => (
+            "hidden",
+            html! {
+                <>
+                    <span class="about" role="status">
+                        { say!(t, msg::SNAPSHOT_SIMULATED, name = file.name) }
+                    </span>
+                    <button
+                        class="button small"
+                        data-do="snapshot-show"
+                        onclick={ui.on(ViewAction::Show(ViewKind::Storage))}
+                    >
+                        { t.s(msg::SNAPSHOT_SHOW) }
+                    </button>
+                    { close(t.s(msg::SNAPSHOT_CLOSE)) }
+                </>
+            },
+        ),
         FileStatus::Open(file) => {
             let toggle = |own: Form, id: &'static str, label| {
                 let (form, is_open) = (form.setter(), *form == Some(own));

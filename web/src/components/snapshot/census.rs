@@ -113,7 +113,7 @@ fn key_use(t: T, used: &KeyUse) -> Html {
 fn failure(ui: &Ui, Failure { object, error }: &Failure) -> Html {
     let (view, key) = (ui.dispatcher.clone(), object.key.clone());
     let onclick = move |_| {
-        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
+        view.dispatch(KeysAction::Select(Some(key.as_slice().into())));
         view.dispatch(ViewAction::Show(ViewKind::Keys));
     };
     html! {

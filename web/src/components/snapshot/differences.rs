@@ -202,7 +202,7 @@ fn rows(props: &GroupProps, change: &Change, index: usize, opened: &UseStateHand
     let is_marked = props.comparison.marks.includes(object, is_deleted);
     let tone =
         is_deleted.then_some("deleted").or(matches!(kind, ChangeKind::Unreadable(_)).then_some("warn"));
-    let (revealer, shows_secrets) = (ui.clone(), props.comparison.shows_secrets);
+    let shows_secrets = props.comparison.shows_secrets;
     html! {
         <>
             <tr>
@@ -240,7 +240,7 @@ fn rows(props: &GroupProps, change: &Change, index: usize, opened: &UseStateHand
                                     type="checkbox"
                                     data-do="show-secrets"
                                     checked={shows_secrets}
-                                    onchange={move |_| revealer.dispatch(SnapshotAction::ShowSecrets(!shows_secrets))}
+                                    onchange={ui.on(SnapshotAction::ShowSecrets(!shows_secrets))}
                                 />
                                 { t.s(msg::SNAPSHOT_SHOW_SECRETS) }
                             </label>

@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use super::export;
 use crate::effects::query::use_query;
-use crate::state::view::ViewAction;
 use crate::state::view::snapshot::Snapshot;
 use crate::state::views::keys::KeysAction;
 use crate::ui::Ui;
@@ -81,8 +80,8 @@ fn row(ui: &Ui, DeletedKey { key, deleted, last_value }: &DeletedKey, is_in_file
     let (view, own, revision) =
         (ui.dispatcher.clone(), key.clone(), last_value.filter(|_| is_in_file).unwrap_or(*deleted));
     let onclick = move |_| {
-        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(own.as_slice().into()))));
-        view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
+        view.dispatch(KeysAction::Select(Some(own.as_slice().into())));
+        view.dispatch(KeysAction::Revision(Some(revision)));
     };
     html! {
         <li>

@@ -42,10 +42,7 @@ pub fn breakpoints(props: &Props) -> Html {
     let (stage, verb) =
         (change(|b, v| b.stage = Stage::from_id(&v).unwrap_or(b.stage)), change(|b, v| b.verb = v));
     let resource = change(|b, v| b.resource = v.trim().to_string());
-    let set = |list: Vec<Breakpoint>| {
-        let view = props.ui.dispatcher.clone();
-        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Breakpoints(list.clone())))
-    };
+    let set = |list| props.ui.on::<MouseEvent>(ViewAction::Breakpoints(list));
     let mut more = props.list.clone();
     if !more.contains(&next) {
         more.push((*next).clone());

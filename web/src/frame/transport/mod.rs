@@ -119,7 +119,7 @@ fn options(props: &Props) -> Html {
     let strides = [(Stride::Phase, msg::STRIDE_PHASE), (Stride::Stage, msg::STRIDE_STAGE)];
     let chosen = usize::from(v.stepper.stride == Stride::Stage);
     let ui = props.ui.clone();
-    let choose = Callback::from(move |i: usize| ui.stepper(StepperAction::Stride(strides[i].0)));
+    let choose = Callback::from(move |i: usize| ui.dispatch(StepperAction::Stride(strides[i].0)));
     let ui = props.ui.clone();
     let set_speed = move |e: Event| {
         if let Ok(speed) = e.target_unchecked_into::<HtmlSelectElement>().value().parse() {

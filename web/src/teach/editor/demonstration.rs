@@ -51,7 +51,7 @@ pub fn outline(form: &Form, recorder: &Recorder) -> Html {
 
 /// Renders the bar that is shown while a demonstration is recorded.
 pub fn bar(ui: &Ui, editor: &Editor) -> Html {
-    let (t, view) = (ui.t, ui.dispatcher.clone());
+    let t = ui.t;
     let is_added =
         matches!(&editor.recorder, editor::RecorderState::Recording(_, recording) if recording.has_look());
     html! {
@@ -65,7 +65,7 @@ pub fn bar(ui: &Ui, editor: &Editor) -> Html {
             <button
                 class="button small"
                 data-do="stop-recording"
-                onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}
+                onclick={ui.on(ViewAction::Teach(Some(TeachTab::Editor)))}
             >
                 { t.s(msg::EXERCISE_RECORD_STOP) }
             </button>

@@ -11,7 +11,7 @@ use crate::ui::Ui;
 
 /// Renders the bar that leads back from a view of the preview.
 pub fn bar(ui: &Ui, editor: &Editor) -> Html {
-    let (t, view, is_recording) = (ui.t, ui.dispatcher.clone(), editor.recorded_part().is_some());
+    let (t, is_recording) = (ui.t, editor.recorded_part().is_some());
     html! {
         <div class="notice left" data-cell="preview">
             <span>
@@ -21,7 +21,7 @@ pub fn bar(ui: &Ui, editor: &Editor) -> Html {
             <button
                 class="button small"
                 data-do="back-to-editor"
-                onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}
+                onclick={ui.on(ViewAction::Teach(Some(TeachTab::Editor)))}
             >
                 { t.s(msg::EXERCISE_BACK) }
             </button>

@@ -156,7 +156,7 @@ pub fn explained(Props { ui, outline }: &Props) -> Html {
     let selected = outline.selected().map(|node| (node.id.clone(), node.range.start));
     let size = use_size(&pane);
     use_effect_with((pane.clone(), selected, size), |(pane, ..)| pane.cast().iter().for_each(show_selected));
-    let (link, is_text) = (ui.dispatcher.clone(), layer.form == Form::Json);
+    let is_text = layer.form == Form::Json;
     let titles: &[_] = match is_text {
         true => &[msg::BYTES_OFFSET, msg::BYTES_JSON],
         false => &[msg::BYTES_OFFSET, msg::TREE_FIELD, msg::TREE_BYTES, msg::BYTES_MEANING],
@@ -170,7 +170,7 @@ pub fn explained(Props { ui, outline }: &Props) -> Html {
             aria-label={t.s(msg::BYTES_EXPLAINED)}
             aria-activedescendant={outline.selected.map(|_| "selected-node")}
             onkeydown={on_key(outline.rows.clone(), outline.selected, outline.act.clone())}
-            onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}
+            onmouseleave={ui.on(HighlightAction::Hover(None))}
         >
             <div class="byte-row head" role="row">
                 for title in titles { <span role="columnheader">{ t.s(*title) }</span> }
@@ -236,7 +236,7 @@ fn row_view(props: &RowProps) -> Html {
     let (node, mark) = (&layer.outline[row.index], props.marked.then_some("highlighted"));
     let (is_open, is_text) = (row.open == Some(true), layer.form == Form::Json);
     let is_prefix = matches!(node.kind, NodeKind::Prefix(_) | NodeKind::Iv | NodeKind::Nonce);
-    let (link, path) = (props.ui.dispatcher.clone(), field(node).filter(|_| !is_open));
+    let path = field(node).filter(|_| !is_open);
     let is_damaged = node.is_damage() || props.flipped;
     let (click, name) = ((row.index, Gesture::activating(row)), words::name(t, node));
     let piece = |(kind, text): (&SegmentKind, String)| {
@@ -257,7 +257,7 @@ fn row_view(props: &RowProps) -> Html {
             aria-expanded={row.open.map(|open| open.to_string())}
             data-f={field(node)}
             data-part={is_prefix.then(|| Part::Prefix.name())}
-            onmouseenter={move |_| link.dispatch(HighlightAction::Hover(path.clone()))}
+            onmouseenter={props.ui.on(HighlightAction::Hover(path))}
             onclick={props.act.reform(move |_| click)}
         >
             <span role="gridcell" class="offset">{ row.bytes.start }</span>

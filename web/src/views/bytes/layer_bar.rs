@@ -32,8 +32,7 @@ pub fn of_value(ui: &Ui, cluster: &Cluster, value: &Value, shown: Level) -> Html
             Level::Value => (msg::INSPECTOR_VALUE, None),
             Level::Decrypted => (msg::BYTES_PLAIN, None),
         };
-        let view = ui.dispatcher.clone();
-        let select = Callback::from(move |_| view.dispatch(ViewAction::Bytes(BytesAction::Level(level))));
+        let select = ui.on(ViewAction::Bytes(BytesAction::Level(level)));
         crumb(t.s(name), detail.unwrap_or_default(), Some(level == shown), select)
     };
     let file = at.map(|at| open_in_storage(ui, cluster, at.member.as_deref(), &at.row));
@@ -70,8 +69,7 @@ pub fn note(ui: &Ui, cluster: &Cluster, value: &Value, shown: Level) -> Html {
 pub fn of_request(ui: &Ui, path: &Path, shown: Option<SpanId>) -> Html {
     let t = ui.t;
     let stage = |(phase, span)| {
-        let view = ui.dispatcher.clone();
-        let select = Callback::from(move |_| view.dispatch(ViewAction::Bytes(BytesAction::Span(Some(span)))));
+        let select = ui.on(ViewAction::Bytes(BytesAction::Span(Some(span))));
         let report = path.explanation.phase(phase).filter(|report| report.failure.is_none());
         let label = report.map(|report| i18n::conclusion::label(t, report)).unwrap_or_default();
         crumb(t.s(terms::phase(phase)), label, Some(shown == Some(span)), select)

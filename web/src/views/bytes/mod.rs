@@ -208,7 +208,7 @@ fn menu(
     if let Some((key, _)) = props.value.as_ref().and_then(|value| value.newer.clone()) {
         let (view, stored) = (props.ui.dispatcher.clone(), source(Subject::Stored));
         let choose = stored.choose.reform(move |()| {
-            view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
+            view.dispatch(KeysAction::Select(Some(key.as_slice().into())));
         });
         items.push(MenuItem { name: "newer", label: msg::BYTES_NEWER, is_on: None, choose, ..stored });
     }
@@ -303,8 +303,7 @@ fn nothing(props: &Props, history: Option<&Key>) -> Html {
             Html::default()
         }
         (Subject::Stored, None) => {
-            let view = props.ui.dispatcher.clone();
-            let onclick = move |_| view.dispatch(ViewAction::Show(ViewKind::Keys));
+            let onclick = props.ui.on(ViewAction::Show(ViewKind::Keys));
             html! {
                 <p class="ink2">
                     { t.s(msg::BYTES_CHOOSE) }
@@ -319,8 +318,8 @@ fn nothing(props: &Props, history: Option<&Key>) -> Html {
 /// Renders a link to the tombstone that makes a key absent.
 fn tombstone_link(props: &Props, key: &Key) -> Option<Html> {
     let row = key.history.iter().rfind(|row| props.revision.is_none_or(|at| row.mod_revision <= at))?;
-    let (view, revision) = (props.ui.dispatcher.clone(), (row.version == 0).then_some(row.mod_revision)?);
-    let onclick = move |_| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
+    let revision = (row.version == 0).then_some(row.mod_revision)?;
+    let onclick = props.ui.on(KeysAction::Revision(Some(revision)));
     Some(html! {
         <button class="link" {onclick}>{ say!(props.ui.t, msg::BYTES_SHOW_TOMBSTONE, revision) }</button>
     })

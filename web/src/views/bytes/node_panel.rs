@@ -34,8 +34,7 @@ pub fn node_panel(ui: &Ui, outline: &Outline, highlight: &Highlight) -> Html {
         .filter(|_| ui.parts.offers(Tool::Suggestions))
         .map(|trace| ui.on(SteppingIntent::StepThrough(trace)));
     let segment = |segment: &Segment| {
-        let ((name, detail), view, offset) =
-            (words::segment(t, node, segment), ui.dispatcher.clone(), segment.range.start);
+        let ((name, detail), offset) = (words::segment(t, node, segment), segment.range.start);
         let (class, end) = match segment.kind {
             SegmentKind::Value => (Some("value"), u32::MAX),
             _ => (None, offset + 4),
@@ -49,7 +48,7 @@ pub fn node_panel(ui: &Ui, outline: &Outline, highlight: &Highlight) -> Html {
                         class={classes!("mono", "digits", mark)}
                         data-offset={offset.to_string()}
                         aria-label={format!("{name} {bytes}")}
-                        onclick={move |_| view.dispatch(ViewAction::Byte(offset))}
+                        onclick={ui.on(ViewAction::Byte(offset))}
                     >
                         { bytes }
                     </button>

@@ -95,17 +95,17 @@ pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) 
         if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
             let text = input.value();
             let key = (!text.is_empty()).then(|| Rc::from(text.as_bytes()));
-            view.dispatch(ViewAction::Keys(KeysAction::Select(key)));
+            view.dispatch(KeysAction::Select(key));
         }
     });
     let view = props.ui.dispatcher.clone();
     let at = Callback::from(move |e: Event| {
         if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-            view.dispatch(ViewAction::Keys(KeysAction::Revision(select.value().parse().ok())));
+            view.dispatch(KeysAction::Revision(select.value().parse().ok()));
         }
     });
     let view = props.ui.dispatcher.clone();
-    let typing = Callback::from(move |e| view.dispatch(ViewAction::Keys(KeysAction::Typing(typed(&e)))));
+    let typing = Callback::from(move |e| view.dispatch(KeysAction::Typing(typed(&e))));
     let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
     let history = history.filter(|k| Some(k.key.as_slice()) == props.key_name.as_deref());
     let revisions: Vec<_> = history.iter().flat_map(|k| k.history.iter().rev()).collect();

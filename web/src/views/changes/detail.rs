@@ -53,8 +53,8 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
     let history = move |_| {
         crate::dom::focus_primary();
         view.dispatch(ViewAction::Show(ViewKind::Keys));
-        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
-        view.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
+        view.dispatch(KeysAction::Select(Some(key.as_slice().into())));
+        view.dispatch(KeysAction::Revision(revision));
     };
     let causes = detail.causes.iter().enumerate().map(|(i, reason)| {
         let is_first = i == 0 || detail.causes[i - 1].origin != reason.origin;

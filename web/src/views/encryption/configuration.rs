@@ -36,8 +36,8 @@ pub fn configuration_in_force(Props { ui }: &Props) -> Html {
 pub fn editor(ui: &Ui, e: &Encryption, draft: &Option<Rc<str>>) -> Html {
     let t = ui.t;
     let enabled = !e.text.is_empty();
-    let (view, text) = (ui.dispatcher.clone(), draft.is_none().then(|| Rc::from(e.text.as_str())));
-    let toggle_edit = move |_| view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(text.clone())));
+    let text = draft.is_none().then(|| Rc::from(e.text.as_str()));
+    let toggle_edit = ui.on(ViewAction::Encryption(EncryptionAction::Draft(text)));
     let view = ui.dispatcher.clone();
     let oninput =
         move |e| view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(Some(typed(&e).into()))));

@@ -49,7 +49,7 @@ fn row(ui: &Ui, s: &StoredValues, rest: &str) -> Html {
     };
     let (view, key) = (ui.dispatcher.clone(), s.key.clone());
     let open = Callback::from(move |_: MouseEvent| {
-        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
+        view.dispatch(KeysAction::Select(Some(key.as_slice().into())));
         view.dispatch(ViewAction::Show(ViewKind::Keys));
     });
     html! {

@@ -15,7 +15,7 @@ const FUTURE: &str = "etcdserver: mvcc: required revision is a future revision";
 fn mover(ui: &Ui, versions: &Versions) -> Callback<i64> {
     let (ui, latest) = (ui.clone(), versions.latest);
     Callback::from(move |revision| {
-        super::select(&ui, KeysAction::At((1..latest).contains(&revision).then_some(revision)))
+        ui.dispatch(KeysAction::At((1..latest).contains(&revision).then_some(revision)))
     })
 }
 

@@ -9,7 +9,7 @@ use protocol::query::Key;
 use protocol::query::versions::{Bar, KeyVersions, Versions};
 use yew::prelude::*;
 
-use super::{cursor, select};
+use super::cursor;
 use crate::components::size::Size;
 use crate::components::writer::sign;
 use crate::evidence::Item;
@@ -83,12 +83,11 @@ pub fn diagram(ui: &Ui, v: &Versions, is_one_key: bool, marks: Marks, page: u16)
         }
     };
     let scroll = |arrow: &'static str, count: u32, first: u32| {
-        let ui = ui.clone();
         html! {
             <button
                 class="link"
                 aria-disabled={(count == 0).to_string()}
-                onclick={move |_| select(&ui, KeysAction::FirstRow(first))}
+                onclick={ui.on(KeysAction::FirstRow(first))}
             >
                 { arrow }
                 { say!(t, msg::KEYS_BELOW, n = num(count)) }
@@ -97,10 +96,10 @@ pub fn diagram(ui: &Ui, v: &Versions, is_one_key: bool, marks: Marks, page: u16)
     };
     // One key moves its selection, and a folder the revision that is read.
     let jump = |to: Option<i64>, name: &'static str, label: String| {
-        let (to, ui) = (to?, ui.clone());
+        let to = to?;
         let onclick = match is_one_key {
-            true => Callback::from(move |_| select(&ui, KeysAction::Revision(Some(to)))),
-            false => cursor::move_to(&ui, v, to),
+            true => ui.on(KeysAction::Revision(Some(to))),
+            false => cursor::move_to(ui, v, to),
         };
         Some(html! { <button class="link" data-do={name} {onclick}>{ label }</button> })
     };
@@ -159,10 +158,10 @@ fn row(ui: &Ui, v: &Versions, index: usize, row: &KeyVersions, is_one_key: bool,
         let (ui, key) = (ui.clone(), key.clone());
         move |_| {
             if !is_one_key {
-                select(&ui, KeysAction::Select(Some(key.clone())));
+                ui.dispatch(KeysAction::Select(Some(key.clone())));
             }
             if revision.is_some() {
-                select(&ui, KeysAction::Revision(revision));
+                ui.dispatch(KeysAction::Revision(revision));
             }
         }
     };

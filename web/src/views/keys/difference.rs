@@ -7,7 +7,6 @@ use protocol::query::{CompareQuery, Key, KeyRow};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::select;
 use crate::components::diff::comparison;
 use crate::components::inspector::unknown_fields;
 use crate::components::size::use_size;
@@ -89,7 +88,7 @@ pub fn difference(Props { view, history: key, row }: &Props) -> Html {
 fn base_select(ui: &Ui, others: &[i64], base: Option<i64>, no_base: Msg) -> Html {
     let (t, ui) = (ui.t, ui.clone());
     let onchange = move |e: Event| {
-        select(&ui, KeysAction::Base(e.target_unchecked_into::<HtmlSelectElement>().value().parse().ok()))
+        ui.dispatch(KeysAction::Base(e.target_unchecked_into::<HtmlSelectElement>().value().parse().ok()))
     };
     // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
     let option = |revision: Option<i64>| {

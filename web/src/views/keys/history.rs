@@ -9,7 +9,6 @@ use super::tree::ROW;
 use crate::evidence::Item;
 use crate::state::page::SteppingIntent;
 use crate::state::ptr::Ptr;
-use crate::state::view::ViewAction;
 use crate::state::views::changes::ChangesAction;
 use crate::state::views::keys::KeysAction;
 use crate::ui::Ui;
@@ -34,12 +33,12 @@ pub fn history(Props { ui, history: key, selected }: &Props) -> Html {
     rows.reverse();
     // The history is listed around the selection.
     let more = |count: u32, edge: Option<&KeyRow>| {
-        let (ui, revision) = (ui.clone(), edge.map(|row| row.mod_revision));
+        let revision = edge.map(|row| row.mod_revision);
         html! {
             if count > 0 {
                 <button
                     class="link pad-sides"
-                    onclick={move |_| super::select(&ui, KeysAction::Revision(revision))}
+                    onclick={ui.on(KeysAction::Revision(revision))}
                 >
                     { say!(t, msg::HISTORY_OMITTED, n = num(count)) }
                 </button>
@@ -79,9 +78,9 @@ pub fn history(Props { ui, history: key, selected }: &Props) -> Html {
 }
 
 fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
-    let (t, view, revision) = (ui.t, ui.dispatcher.clone(), row.mod_revision);
+    let (t, revision) = (ui.t, row.mod_revision);
     let (on, tombstone) = (at == Some(revision), row.version == 0);
-    let select = move |_| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
+    let select = ui.on(KeysAction::Revision(Some(revision)));
     let only_here = |e: MouseEvent| e.stop_propagation();
     let writer = write.and_then(|write| write.recorded.as_ref());
     let fields = write.map_or("", |write| &write.fields);

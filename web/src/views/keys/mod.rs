@@ -71,10 +71,6 @@ impl Props {
     }
 }
 
-fn select(ui: &Ui, action: KeysAction) {
-    ui.dispatch(ViewAction::Keys(action));
-}
-
 #[component(KeysView)]
 pub fn keys_view(props: &Props) -> Html {
     let Props { ui, selection, size, table, .. } = props;
@@ -92,7 +88,7 @@ pub fn keys_view(props: &Props) -> Html {
     let follower = ui.clone();
     use_effect_with(history.as_ref().is_some_and(|key| selection.has_lost_its_write(key)), move |is_lost| {
         if *is_lost {
-            select(&follower, KeysAction::Revision(None));
+            follower.dispatch(KeysAction::Revision(None));
         }
     });
     let Some((keys, versions)) = keys.zip(versions) else {
@@ -115,7 +111,7 @@ pub fn keys_view(props: &Props) -> Html {
     let menu = menu(props, &versions, history.as_deref(), compact.is_some());
     let ends_preview = ui.clone();
     let compact = compact.filter(|_| previews).map(|run| {
-        let onclick = run.reform(move |_| select(&ends_preview, KeysAction::PreviewCompaction(false)));
+        let onclick = run.reform(move |_| ends_preview.dispatch(KeysAction::PreviewCompaction(false)));
         let label = say!(t, msg::VERSIONS_COMPACT, revision = versions.cursor);
         (
             Tool::Operations,
@@ -205,7 +201,7 @@ fn menu(props: &Props, versions: &Versions, history: Option<&Key>, can_compact: 
     }
     if can_compact {
         let is_on = selection.previews_compaction;
-        let toggle = on(Box::new(move |ui| select(ui, KeysAction::PreviewCompaction(!is_on))));
+        let toggle = on(Box::new(move |ui| ui.dispatch(KeysAction::PreviewCompaction(!is_on))));
         add(Tool::Operations, "preview-compaction", msg::VERSIONS_PREVIEW, Some(is_on), toggle);
     }
     if selection.at.is_some() && props.file.is_none() {
@@ -224,7 +220,7 @@ fn menu(props: &Props, versions: &Versions, history: Option<&Key>, can_compact: 
 fn open_in_bytes(ui: &Ui, tombstone: Option<i64>) {
     crate::dom::focus("#region-main");
     if tombstone.is_some() {
-        select(ui, KeysAction::Revision(tombstone));
+        ui.dispatch(KeysAction::Revision(tombstone));
     }
     ui.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
     ui.dispatch(ViewAction::Show(ViewKind::Bytes));
@@ -260,7 +256,7 @@ fn key_tree(Props { ui, selection, size, file, .. }: &Props, keys: &Ptr<Keys>, v
                     aria-label={t.s(msg::KEYS_SEARCH)}
                     placeholder={t.s(msg::KEYS_SEARCH)}
                     value={list.search.clone()}
-                    oninput={move |e| select(&searcher, KeysAction::List(KeyListAction::Search(typed(&e))))}
+                    oninput={move |e| searcher.dispatch(KeysAction::List(KeyListAction::Search(typed(&e))))}
                 />
             </TextField>
             <div class="key-row head" aria-hidden="true">

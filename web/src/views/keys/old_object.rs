@@ -92,7 +92,7 @@ fn deliver(ui: &Ui, old: &OldObject, destination: Destination, report: UseStateS
     match rules::text(old.yaml.as_bytes()) {
         Ok(text) => {
             ui.dispatch(FilesAction::Prompt(Some(Prompt::Import { name, text: text.into() })));
-            super::select(ui, KeysAction::FollowWrites);
+            ui.dispatch(KeysAction::FollowWrites);
             report.set(say(backup::how_to_store(old)));
         }
         Err(error) => ui.dispatch(FilesAction::Prompt(Some(Prompt::CannotOpen { name, error }))),

@@ -8,7 +8,6 @@ use protocol::query::{KeyRow, Keys};
 use yew::prelude::*;
 
 use crate::state::ptr::Ptr;
-use crate::state::view::ViewAction;
 use crate::state::views::keys::KeysAction;
 use crate::state::views::keys::list::KeyListAction;
 use crate::ui::Ui;
@@ -80,16 +79,14 @@ pub fn key_grid(props: &GridProps) -> Html {
         first_visible.set(step);
         // The visible rows start in the second quarter of the requested page, so the next page arrives in time.
         let quarter = u32::from(COUNT) / 4;
-        view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Scroll(
-            (top / quarter).saturating_sub(1) * quarter,
-        ))));
+        view.dispatch(KeysAction::List(KeyListAction::Scroll((top / quarter).saturating_sub(1) * quarter)));
     });
     // If the cursor has moved to a row that is not loaded yet, its key is selected when it arrives.
     let awaited = use_state(|| u32::MAX);
     if let Some(row) = awaited.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
         awaited.set(u32::MAX);
         if row.below == 0 {
-            props.ui.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
+            props.ui.dispatch(KeysAction::Select(Some(row.key.as_slice().into())));
         }
     }
     let onkeydown = {
@@ -118,10 +115,10 @@ pub fn key_grid(props: &GridProps) -> Html {
             if let Some(row) = next.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
                 let toggle_key = if props.open(&row.key) { "ArrowLeft" } else { "ArrowRight" };
                 if row.below == 0 {
-                    view.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
+                    view.dispatch(KeysAction::Select(Some(row.key.as_slice().into())));
                 } else if e.key() == "Enter" || e.key() == toggle_key {
-                    view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Toggle(row.key.clone()))));
-                    view.dispatch(ViewAction::Keys(KeysAction::Folder(row.key.clone())));
+                    view.dispatch(KeysAction::List(KeyListAction::Toggle(row.key.clone())));
+                    view.dispatch(KeysAction::Folder(row.key.clone()));
                 }
             } else {
                 awaited.set(next);
@@ -172,7 +169,7 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
     let (view, key, cursor) = (props.ui.dispatcher.clone(), row.key.clone(), cursor.clone());
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(at);
-        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
+        view.dispatch(KeysAction::Select(Some(key.as_slice().into())));
     });
     html! {
         <div
@@ -213,8 +210,8 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     let (view, key, cursor) = (props.ui.dispatcher.clone(), row.key.clone(), cursor.clone());
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(at);
-        view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Toggle(key.clone()))));
-        view.dispatch(ViewAction::Keys(KeysAction::Folder(key.clone())));
+        view.dispatch(KeysAction::List(KeyListAction::Toggle(key.clone())));
+        view.dispatch(KeysAction::Folder(key.clone()));
     });
     html! {
         <div

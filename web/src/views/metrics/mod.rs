@@ -114,8 +114,8 @@ fn part(program: Program) -> &'static str {
 }
 
 fn row(Props { ui, selection, .. }: &Props, chart: &MetricChart) -> Html {
-    let (view, index, metric) = (ui.dispatcher.clone(), chart.index, chart.metric());
-    let onclick = move |_| view.dispatch(ViewAction::Metrics(MetricsAction::Metric(index)));
+    let (index, metric) = (chart.index, chart.metric());
+    let onclick = ui.on(ViewAction::Metrics(MetricsAction::Metric(index)));
     html! {
         <li key={metric.name}>
             <button

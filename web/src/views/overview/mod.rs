@@ -70,8 +70,8 @@ impl Scene {
 
     /// Returns a click handler that selects a position in this request.
     fn go(&self, position: StepperPosition) -> Callback<MouseEvent> {
-        let (ui, trace) = (self.ui.clone(), self.path.request.trace);
-        Callback::from(move |_| ui.stepper(StepperAction::Go(Some(trace), position)))
+        let trace = self.path.request.trace;
+        self.ui.on(StepperAction::Go(Some(trace), position))
     }
 }
 

@@ -62,12 +62,12 @@ pub fn panel(props: &Props) -> Html {
         let (ui, trace, selected) =
             (scene.ui.clone(), path.request.trace, scene.stepper.stage_selected(path));
         move |_| {
-            ui.stepper(StepperAction::ShowStages(!stages));
+            ui.dispatch(StepperAction::ShowStages(!stages));
             if selected && stages {
                 let position = cursor
                     .step
                     .map_or(StepperPosition::Latest, |step| StepperPosition::Move(step, Stride::Phase));
-                ui.stepper(StepperAction::Go(Some(trace), position));
+                ui.dispatch(StepperAction::Go(Some(trace), position));
             }
         }
     };

@@ -142,7 +142,7 @@ fn members(ui: &Ui, session: &Handle<Session>, rest: &dyn Fn(&Member) -> Html) -
 
 /// Renders a member's copy of the field, and the button that crashes or restarts it.
 fn copy(ui: &Ui, m: &Member, selection: &PictureSelection, values: Option<&Picture>) -> Html {
-    let (t, session, process) = (ui.t, ui.dispatcher.clone(), m.name.clone());
+    let t = ui.t;
     let action = if m.role == RaftRole::Stopped && m.startup != Startup::Underway {
         MemberAction::Restart
     } else {
@@ -167,7 +167,7 @@ fn copy(ui: &Ui, m: &Member, selection: &PictureSelection, values: Option<&Pictu
                 class="button"
                 data-do={format!("{}-{}", action.name(), m.name)}
                 aria-label={format!("{text}: {}", m.name)}
-                onclick={move |_| session.dispatch(ClusterIntent::Member(process.clone(), action))}
+                onclick={ui.on(ClusterIntent::Member(m.name.clone(), action))}
             >
                 { text }
             </button>

@@ -174,8 +174,8 @@ fn tile_menu(TileMenuProps { name, part, tile, children }: &TileMenuProps) -> Ht
 fn examples(Props { ui, session, view }: &Props) -> Html {
     let (t, is_busy) = (ui.t, view.cluster.scenario.as_ref().is_some_and(|s| s.example().is_some()));
     let button = |example: Example| {
-        let (view, (label, description)) = (ui.dispatcher.clone(), example::texts(example));
-        let onclick = move |_| view.dispatch(ViewAction::Launch(Some(Launch::Example(example))));
+        let (label, description) = example::texts(example);
+        let onclick = ui.on(ViewAction::Launch(Some(Launch::Example(example))));
         html! {
             <button data-example={example.name()} disabled={is_busy} {onclick}>
                 { t.s(label) }

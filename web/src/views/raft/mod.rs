@@ -126,8 +126,7 @@ impl Props {
 
     /// Returns a click handler that selects something.
     fn select(&self, selected: Selected) -> Callback<MouseEvent> {
-        let view = self.ui.dispatcher.clone();
-        Callback::from(move |_| view.dispatch(ViewAction::Raft(RaftAction::Select(selected.clone()))))
+        self.ui.on(ViewAction::Raft(RaftAction::Select(selected)))
     }
 }
 

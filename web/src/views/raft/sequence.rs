@@ -17,8 +17,7 @@ const TOP: f64 = 18.0;
 /// Renders the diagram in a width of this many px.
 pub fn diagram(props: &Props, width: f64) -> Html {
     let (t, m) = (props.ui.t, &props.messages);
-    let view = props.ui.dispatcher.clone();
-    let heartbeats = move |_| view.dispatch(ViewAction::Raft(RaftAction::ToggleHeartbeats));
+    let heartbeats = props.ui.on(ViewAction::Raft(RaftAction::ToggleHeartbeats));
     let election = |event| props.ui.on::<MouseEvent>(SteppingIntent::Rewind(event));
     let chosen = props.selected_messages().last().map(|message| message.id);
     let at = m.list.iter().position(|x| Some(x.id) == chosen);

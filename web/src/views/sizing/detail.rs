@@ -7,7 +7,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::figures::{self, KINDS, bytes_per_second, run_name};
-use super::{dispatch, form, projected, quoted};
+use super::{form, projected, quoted};
 use crate::state::frame::parts::Tool;
 use crate::state::views::sizing::{Question, RunStatus, Sizing, SizingAction, SizingRun};
 use crate::ui::{Seg, Ui};
@@ -41,7 +41,7 @@ pub fn load(t: T) -> Html {
 pub fn runs(ui: &Ui, sizing: &Sizing) -> Html {
     let (t, runs, chooser) = (ui.t, sizing.selected_runs(), ui.clone());
     let options = KINDS.map(|kind| AttrValue::from(figures::name(t, kind))).to_vec();
-    let choose = move |index: usize| dispatch(&chooser, SizingAction::Tab(KINDS[index]));
+    let choose = move |index: usize| chooser.dispatch(SizingAction::Tab(KINDS[index]));
     let tools = html! {
         <>
             if sizing.runs.len() > 1 && ui.parts.offers(Tool::Chooser) { { selectors(ui, sizing) } }
@@ -108,7 +108,7 @@ fn selectors(ui: &Ui, sizing: &Sizing) -> Html {
                   action: fn(_) -> SizingAction| {
         let ui = ui.clone();
         let onchange = move |e: Event| {
-            dispatch(&ui, action(e.target_unchecked_into::<HtmlSelectElement>().value().parse().ok()))
+            ui.dispatch(action(e.target_unchecked_into::<HtmlSelectElement>().value().parse().ok()))
         };
         // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
         let option = |(number, text): (Option<u32>, String)| {

@@ -5,7 +5,7 @@ use protocol::sizing::{Limit, Parameter, Parameters, Tier};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{dispatch, figures, run_button};
+use super::{figures, run_button};
 use crate::components::text_field::TextField;
 use crate::state::views::sizing::{Form, Sizing, SizingAction};
 use crate::ui::{Seg, Ui, typed};
@@ -38,7 +38,7 @@ fn tiers(ui: &Ui, form: &Form) -> Html {
     let options: Vec<AttrValue> = names.chain([t.s(msg::SIZING_TIER_CUSTOM)]).map(Into::into).collect();
     let choose = move |index: usize| {
         let preset = Tier::ALL.get(index).map(|tier| SizingAction::Set(Form::new(tier.parameters())));
-        dispatch(&ui, preset.unwrap_or(SizingAction::Customize));
+        ui.dispatch(preset.unwrap_or(SizingAction::Customize));
     };
     let chosen = form.tier.map_or(Tier::ALL.len(), |tier| tier as usize);
     html! { <Seg label={t.s(msg::SIZING_TIER)} {options} {chosen} {choose} /> }
@@ -52,7 +52,7 @@ pub fn render(ui: &Ui, sizing: &Sizing) -> Html {
     let onchange = {
         let ui = ui.clone();
         move |e: Event| {
-            dispatch(&ui, SizingAction::WatchCache(e.target_unchecked_into::<HtmlInputElement>().checked()))
+            ui.dispatch(SizingAction::WatchCache(e.target_unchecked_into::<HtmlInputElement>().checked()))
         }
     };
     let load_fields = [
@@ -106,7 +106,7 @@ fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
     let id = format!("sizing-limit-{}", parameter.name());
     let oninput = {
         let ui = ui.clone();
-        move |e: InputEvent| dispatch(&ui, SizingAction::Edit(parameter, typed(&e)))
+        move |e: InputEvent| ui.dispatch(SizingAction::Edit(parameter, typed(&e)))
     };
     html! {
         <div>

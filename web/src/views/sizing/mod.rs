@@ -21,7 +21,6 @@ use crate::components::view_layout::{MenuItem, OpenTool, ViewLayout};
 use crate::dom::focus;
 use crate::state::frame::parts::Tool;
 use crate::state::page::FileIntent;
-use crate::state::view::ViewAction;
 use crate::state::views::sizing::{Interruption, RunStatus, Sizing, SizingAction};
 use crate::ui::Ui;
 
@@ -32,15 +31,11 @@ pub struct Props {
     pub table: bool,
 }
 
-fn dispatch(ui: &Ui, action: SizingAction) {
-    ui.dispatch(ViewAction::Sizing(action));
-}
-
 /// Returns a handler for a control that replaces the figure, and itself with it. The view takes the focus.
 fn switch<E>(ui: &Ui, action: impl Fn() -> SizingAction + 'static) -> Callback<E> {
     let ui = ui.clone();
     Callback::from(move |_| {
-        dispatch(&ui, action());
+        ui.dispatch(action());
         focus("#region-main");
     })
 }

@@ -7,7 +7,7 @@ use protocol::lesson::SizingTab;
 use protocol::sizing::{Phase, Progress};
 use yew::prelude::*;
 
-use super::{dispatch, figures, parameters_button, run_button};
+use super::{figures, parameters_button, run_button};
 use crate::components::chart::Chart;
 use crate::state::components::chart::ChartData;
 use crate::state::frame::parts::Tool;
@@ -24,7 +24,7 @@ pub fn controls(ui: &Ui, sizing: &Sizing) -> Option<Html> {
         msg::SIZING_QUESTION_LATENCY,
     ];
     let (options, chooser) = (names.map(|key| AttrValue::from(ui.t.s(key))).to_vec(), ui.clone());
-    let choose = move |index: usize| dispatch(&chooser, SizingAction::Question(Question::ALL[index]));
+    let choose = move |index: usize| chooser.dispatch(SizingAction::Question(Question::ALL[index]));
     ui.parts.offers(Tool::Tabs).then(|| {
         html! {
             <>

@@ -4,7 +4,7 @@ use i18n::{T, msg, say, size};
 use protocol::sizing::{Parameters, Tier};
 use yew::prelude::*;
 
-use super::{dispatch, figures, parameters_button, run_button, switch};
+use super::{figures, parameters_button, run_button, switch};
 use crate::state::frame::parts::Tool;
 use crate::state::views::sizing::{Form, Question, Sizing, SizingAction};
 use crate::ui::{Icon, Ui, icon};
@@ -12,8 +12,8 @@ use crate::ui::{Icon, Ui, icon};
 pub fn render(ui: &Ui, sizing: &Sizing) -> Html {
     let (t, form) = (ui.t, &sizing.form);
     let tier = |tier: Tier| {
-        let (ui, parameters) = (ui.clone(), tier.parameters());
-        let onclick = move |_| dispatch(&ui, SizingAction::Set(Form::new(parameters)));
+        let parameters = tier.parameters();
+        let onclick = ui.on(SizingAction::Set(Form::new(parameters)));
         html! {
             <button
                 class="tile"

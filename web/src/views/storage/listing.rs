@@ -6,7 +6,6 @@ use protocol::query::storage::{Database, PageRef, UndecodableRow, UnusedSpace, U
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::select;
 use super::sizes::segment;
 use crate::components::snapshot::StoredVersions;
 use crate::state::frame::parts::Tool;
@@ -30,8 +29,8 @@ const LISTINGS: [(Listing, Msg); 7] = [
 
 /// Opens a key's history, with a revision of it selected.
 pub fn open_key(ui: &Ui, key: &[u8], revision: Option<i64>, view: ViewKind) {
-    ui.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.into()))));
-    ui.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
+    ui.dispatch(KeysAction::Select(Some(key.into())));
+    ui.dispatch(KeysAction::Revision(revision));
     ui.dispatch(ViewAction::Bytes(BytesAction::Subject(crate::state::views::bytes::Subject::Stored)));
     ui.dispatch(ViewAction::Show(view));
 }
@@ -46,7 +45,7 @@ pub fn listing(ui: &Ui, database: &Database, listing: Listing) -> (Html, Html) {
             LISTINGS
                 .get(index)
                 .into_iter()
-                .for_each(|(listing, _)| select(&ui, StorageAction::Listing(*listing)));
+                .for_each(|(listing, _)| ui.dispatch(StorageAction::Listing(*listing)));
         }
     };
     let (items, count): (&[Usage], u64) = match listing {
@@ -115,8 +114,8 @@ fn key_link(ui: &Ui, key: &[u8], revision: Option<i64>) -> Html {
 }
 
 fn page_link(ui: &Ui, page: u64) -> Html {
-    let (t, ui) = (ui.t, ui.clone());
-    let onclick = move |_| select(&ui, StorageAction::Page(Some(PageRef::Id(page))));
+    let t = ui.t;
+    let onclick = ui.on(StorageAction::Page(Some(PageRef::Id(page))));
     html! { <button class="link" {onclick}>{ say!(t, msg::STORAGE_PAGE_NUMBER, id = num(page)) }</button> }
 }
 

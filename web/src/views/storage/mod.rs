@@ -25,7 +25,6 @@ use crate::state::components::files::upload::UploadTarget;
 use crate::state::components::files::{Download, FilesAction};
 use crate::state::frame::parts::Tool;
 use crate::state::ptr::Ptr;
-use crate::state::view::ViewAction;
 use crate::state::views::storage::page_scale::PeakSizes;
 use crate::state::views::storage::{StorageAction, StorageSelection};
 use crate::ui::{Seg, Ui};
@@ -47,10 +46,6 @@ pub struct Props {
     pub read_only: bool,
     /// Changes with each rewind and new cluster, after which earlier file sizes no longer apply.
     pub epoch: u32,
-}
-
-fn select(ui: &Ui, action: StorageAction) {
-    ui.dispatch(ViewAction::Storage(action));
 }
 
 /// Returns an etcdctl command line that is addressed to a member.
@@ -130,7 +125,7 @@ fn member_chooser(Props { ui, cluster, selection, read_only, .. }: &Props) -> Ht
     let options: Vec<AttrValue> = cluster.members.iter().map(|member| member.name.clone().into()).collect();
     let choose = {
         let ui = ui.clone();
-        move |index| select(&ui, StorageAction::Member(index))
+        move |index| ui.dispatch(StorageAction::Member(index))
     };
     html! {
         if ui.parts.offers(Tool::Chooser) && !read_only && (options.len() > 1 || selection.member > 0) {
@@ -145,9 +140,7 @@ fn menu(Props { ui, selection, read_only, .. }: &Props, is_loaded: bool) -> Vec<
         vec![item("open-snapshot", msg::SNAPSHOT_OPEN, upload::on_click(ui, UploadTarget::Snapshot))];
     if is_loaded && !read_only {
         let (view, member) = (ui.dispatcher.clone(), selection.member);
-        let save = move |()| {
-            view.dispatch(ViewAction::Files(FilesAction::Download(Some(Download::Snapshot(member)))))
-        };
+        let save = move |()| view.dispatch(FilesAction::Download(Some(Download::Snapshot(member))));
         items.push(item("save-snapshot", msg::STORAGE_SAVE, save.into()));
     }
     items
@@ -164,5 +157,5 @@ fn detail(props: &Props, database: &Database, page: &QueryState<Ptr<Page>>) -> H
         },
     };
     let owner = ui.clone();
-    tabbed_detail(ui, TABS.into(), selection.tab, move |tab| select(&owner, StorageAction::Tab(tab)), content)
+    tabbed_detail(ui, TABS.into(), selection.tab, move |tab| owner.dispatch(StorageAction::Tab(tab)), content)
 }

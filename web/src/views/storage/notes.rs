@@ -5,7 +5,7 @@ use protocol::query::Member;
 use protocol::query::storage::{AlarmKind, Database};
 use yew::prelude::*;
 
-use super::{Props, etcdctl, select};
+use super::{Props, etcdctl};
 use crate::state::frame::parts::Tool;
 use crate::state::page::CommandIntent;
 use crate::state::views::storage::{Listing, StorageAction};
@@ -67,10 +67,9 @@ fn alarms(ui: &Ui, database: &Database, members: &[Member]) -> Html {
 fn findings(ui: &Ui, database: &Database) -> Html {
     let t = ui.t;
     let link = |listing, text: Msg<vars::N>, count: u64| {
-        let ui = ui.clone();
         html! {
             if count > 0 {
-                <button class="link finding" onclick={move |_| select(&ui, StorageAction::Listing(listing))}>
+                <button class="link finding" onclick={ui.on(StorageAction::Listing(listing))}>
                     { say!(t, text, n = num(count)) }
                 </button>
             }

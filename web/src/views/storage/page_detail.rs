@@ -5,7 +5,6 @@ use protocol::query::storage::{Page, PageRef, PageUse, Row, RowState};
 use yew::prelude::*;
 
 use super::listing::open_key;
-use super::select;
 use crate::effects::query::QueryState;
 use crate::state::frame::parts::Tool;
 use crate::state::ptr::Ptr;
@@ -29,9 +28,8 @@ pub fn page(ui: &Ui, selected: &PageRef, page: &QueryState<Ptr<Page>>) -> (Html,
         (_, PageRef::Id(_)) => return absent(msg::STORAGE_PAGE_GONE),
     };
     let link = |id: u64| {
-        let ui = ui.clone();
         html! {
-            <button class="link" onclick={move |_| select(&ui, StorageAction::Page(Some(PageRef::Id(id))))}>
+            <button class="link" onclick={ui.on(StorageAction::Page(Some(PageRef::Id(id))))}>
                 { num(id) }
             </button>
         }

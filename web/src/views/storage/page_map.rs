@@ -6,7 +6,6 @@
 use protocol::query::storage::{Database, MAX_CELLS, Page, PageMap, PageRef, PageUse};
 use yew::prelude::*;
 
-use super::select;
 use crate::components::size::use_size;
 use crate::evidence::Item;
 use crate::state::ptr::Ptr;
@@ -116,7 +115,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
             let cell = ((f64::from(e.client_y()) - bounds.top()) / pitch) as usize * grid.columns + column;
             let page =
                 (column < grid.columns && cell < count).then(|| PageRef::Id(first + cell as u64 * step));
-            select(&ui, StorageAction::Page(page));
+            ui.dispatch(StorageAction::Page(page));
         }
     };
     let onkeydown = {
@@ -125,7 +124,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
             if let Some(id) = moved(&e.key(), page.as_deref(), step, grid.columns as u64, pages) {
                 e.prevent_default();
                 e.stop_propagation();
-                select(&ui, StorageAction::Page(Some(PageRef::Id(id))));
+                ui.dispatch(StorageAction::Page(Some(PageRef::Id(id))));
             }
         }
     };
@@ -146,7 +145,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
         None => say!(t, msg::STORAGE_MAP_PAGES, size = num(database.page_size)),
     };
     let earlier_size = i18n::size(extent.earlier * u64::from(database.page_size));
-    let (zoomed, zoom_ui) = (zoomed_map.is_some(), ui.clone());
+    let zoomed = zoomed_map.is_some();
     let value = page
         .as_ref()
         .map_or_else(|| t.s(msg::STORAGE_PAGE_NONE).into(), |page| super::page_detail::title(t, page));
@@ -187,7 +186,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                         <button
                             class="link"
                             data-do="zoom"
-                            onclick={move |_| select(&zoom_ui, StorageAction::Zoom(!zoomed))}
+                            onclick={ui.on(StorageAction::Zoom(!zoomed))}
                         >
                             { t.s(if zoomed { msg::STORAGE_ZOOM_OUT } else { msg::STORAGE_ZOOM_IN }) }
                         </button>

@@ -41,8 +41,7 @@ pub struct Props {
 
 impl Props {
     fn on_click(&self, action: CacheAction) -> Callback<MouseEvent> {
-        let view = self.ui.dispatcher.clone();
-        Callback::from(move |_| view.dispatch(ViewAction::Cache(action.clone())))
+        self.ui.on(ViewAction::Cache(action))
     }
 
     /// Renders a button that shows something in the detail.

@@ -37,8 +37,7 @@ fn source(r: &Read) -> Msg {
 }
 
 fn recent(ui: &Ui, read: &Read, is_selected: bool) -> Html {
-    let (view, trace) = (ui.dispatcher.clone(), read.trace);
-    let onclick = move |_| view.dispatch(ViewAction::Cache(CacheAction::Read(Some(trace))));
+    let onclick = ui.on(ViewAction::Cache(CacheAction::Read(Some(read.trace))));
     let source = read.source.map(|source| source.to_string()).unwrap_or_default();
     html! {
         <li>

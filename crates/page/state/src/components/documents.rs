@@ -73,6 +73,7 @@ pub struct Documents {
 }
 
 /// A change to the [`Documents`].
+#[derive(Clone)]
 pub enum DocumentAction {
     /// Sets [`Documents::line`].
     ShowLine(String, u32),

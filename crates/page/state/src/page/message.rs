@@ -20,8 +20,12 @@ use crate::stepper::StepperAction;
 use crate::teach::editor::OpenDraft;
 use crate::teach::{JobError, results};
 use crate::view::ViewAction;
+use crate::view::frame::FrameAction;
 use crate::view::snapshot::SnapshotAction;
 use crate::views::changes::ChangesAction;
+use crate::views::keys::KeysAction;
+use crate::views::sizing::SizingAction;
+use crate::views::storage::StorageAction;
 
 /// Declares [`Message`], with a conversion from the type of each variant.
 macro_rules! messages {
@@ -95,6 +99,10 @@ wrapped_messages! {
     LessonAction => Input::Lesson,
     ChangesAction => ViewAction::Changes,
     FilesAction => ViewAction::Files,
+    FrameAction => ViewAction::Frame,
+    KeysAction => ViewAction::Keys,
+    SizingAction => ViewAction::Sizing,
+    StorageAction => ViewAction::Storage,
     SnapshotAction => ViewAction::Snapshot,
     StepperAction => ViewAction::Stepper,
 }

@@ -11,15 +11,13 @@ use crate::ui::Ui;
 
 /// Renders a table of the changes. Pointing at a row moves the mark to its value, and a click pins it.
 pub fn changes(ui: &Ui, highlight: &Highlight, changes: &[Change]) -> Html {
-    let (t, link) = (ui.t, ui.dispatcher.clone());
+    let t = ui.t;
     let row = |change: &Change| {
         let path = std::rc::Rc::<str>::from(change.path.as_str());
-        let (link, over) = (ui.dispatcher.clone(), path.clone());
-        let onmouseenter = move |_| link.dispatch(HighlightAction::Hover(Some(over.clone())));
-        let link = ui.dispatcher.clone();
+        let onmouseenter = ui.on(HighlightAction::Hover(Some(path.clone())));
         let mark = highlight.is(&change.path).then_some("highlighted");
         html! {
-            <tr {onmouseenter} onclick={move |_| link.dispatch(HighlightAction::Toggle(path.clone()))}>
+            <tr {onmouseenter} onclick={ui.on(HighlightAction::Toggle(path.clone()))}>
                 <td>
                     if change.path.is_empty() {
                         { t.s(msg::INSPECTOR_VALUE) }
@@ -41,7 +39,7 @@ pub fn changes(ui: &Ui, highlight: &Highlight, changes: &[Change]) -> Html {
         }
     };
     html! {
-        <table class="table diffs" onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}>
+        <table class="table diffs" onmouseleave={ui.on(HighlightAction::Hover(None))}>
             <thead>
                 <tr>
                     <th>{ t.s(msg::PAYLOAD_CHANGES) }</th>

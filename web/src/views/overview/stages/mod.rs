@@ -307,7 +307,7 @@ fn repetitions(scene: &Scene, shown: &StageSpan) -> Html {
             label={t.s(msg::PAYLOAD_REPETITIONS)}
             {options}
             {chosen}
-            choose={move |i: usize| ui.stepper(StepperAction::Go(Some(trace), StepperPosition::Span(spans[i])))}
+            choose={move |i: usize| ui.dispatch(StepperAction::Go(Some(trace), StepperPosition::Span(spans[i])))}
         />
     }
 }

@@ -27,6 +27,7 @@ pub struct BytesSource {
 }
 
 /// A change to the [`BytesSource`].
+#[derive(Clone)]
 pub enum BytesAction {
     /// Selects the source.
     Subject(Subject),
@@ -114,6 +115,7 @@ pub struct DecoderInput {
 }
 
 /// Replaces one input of the decoder.
+#[derive(Clone)]
 pub enum DecoderAction {
     /// The value.
     Data(Rc<[u8]>),

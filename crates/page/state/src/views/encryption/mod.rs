@@ -26,6 +26,7 @@ pub struct EncryptionSelection {
 }
 
 /// A change to the [`EncryptionSelection`].
+#[derive(Clone)]
 pub enum EncryptionAction {
     /// Selects a tab.
     Tab(EncryptionTab),

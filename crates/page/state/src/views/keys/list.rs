@@ -21,6 +21,7 @@ pub struct KeyList {
 }
 
 /// A change to the [`KeyList`].
+#[derive(Clone)]
 pub enum KeyListAction {
     /// Sets the search, and returns to the first row.
     Search(String),

@@ -39,6 +39,7 @@ pub struct KeySelection {
 }
 
 /// A change to the [`KeySelection`].
+#[derive(Clone)]
 pub enum KeysAction {
     /// Selects a key and reveals it in the list.
     Select(Option<Rc<[u8]>>),

@@ -26,6 +26,7 @@ impl Default for MetricsSelection {
 }
 
 /// A change to the [`MetricsSelection`].
+#[derive(Clone)]
 pub enum MetricsAction {
     /// Selects a metric by index.
     Metric(usize),

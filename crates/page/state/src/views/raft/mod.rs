@@ -44,6 +44,7 @@ pub struct RaftState {
 }
 
 /// A change to the [`RaftState`].
+#[derive(Clone)]
 pub enum RaftAction {
     /// Selects a tab.
     Tab(RaftTab),

@@ -229,6 +229,7 @@ pub struct Sizing {
 }
 
 /// A change to the [`Sizing`].
+#[derive(Clone)]
 pub enum SizingAction {
     /// Replaces the whole form.
     Set(Form),

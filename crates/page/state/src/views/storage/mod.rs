@@ -45,6 +45,7 @@ pub struct StorageSelection {
 }
 
 /// A change to the [`StorageSelection`].
+#[derive(Clone)]
 pub enum StorageAction {
     /// Selects a member by index.
     Member(usize),
