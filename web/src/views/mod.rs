@@ -96,7 +96,6 @@ pub fn main(
                 hold_rules: session.messages.rules.clone(),
                 stepper: view.stepper.clone(),
                 live,
-                paused: session.paused(),
             };
             let holds = if session.in_first_hour() { Vec::new() } else { session.now.holds.clone() };
             html! { <Overview {scene} {holds} is_stopped={!session.in_real_time()} {size} /> }

@@ -55,7 +55,6 @@ pub struct Scene {
     pub stepper: Stepper,
     /// The followed request can be held or interrupted: it is in progress and the cluster is not in the past.
     pub live: bool,
-    pub paused: bool,
 }
 
 impl Scene {
