@@ -22,7 +22,7 @@
 //! markup in `web`.
 //!
 //! [`views`], [`components`], [`frame`], [`learn`] and [`teach`] match the folders of `web/src`. Each view has a struct
-//! and an action of its own. [`view::View`] combines them, and applies the effects of one on another.
+//! and an action of its own.
 
 #![warn(missing_docs)]
 

@@ -50,7 +50,7 @@ pub enum StepperAction {
     Go(Option<TraceId>, StepperPosition),
     /// Starts at the first step of a request, unless a lesson or link has selected a phase or a stage.
     Begin(Option<TraceId>),
-    /// Like [`StepperAction::Begin`], for the request of a command, which starts at its [opening](Position::Opening).
+    /// Like [`StepperAction::Begin`], for a command's request, which starts at its [opening](StepperPosition::Opening).
     Open(TraceId),
     /// Makes the next [`StepperAction::Begin`] or [`StepperAction::Open`] start at this phase.
     BeginAt(Phase),
