@@ -7,7 +7,9 @@ pub use crate::state::components::icon::Icon;
 use crate::state::frame::parts::ViewParts;
 use crate::state::learn::Guidance;
 use crate::state::page::Message;
-use crate::store::Dispatcher;
+use crate::state::session::Session;
+use crate::state::view::View;
+use crate::store::{Dispatcher, Handle};
 use i18n::T;
 
 /// The translations and the dispatcher. It changes only with the language, the API server and who uses the view.
@@ -19,6 +21,20 @@ pub struct Ui {
     /// What is asked of the current view.
     pub parts: ViewParts,
     pub dispatcher: Dispatcher,
+}
+
+/// The properties of a component that needs nothing but the [`Ui`].
+#[derive(Properties, PartialEq)]
+pub struct UiProps {
+    pub ui: Ui,
+}
+
+/// The properties of a component that reads the whole state, and so renders whenever that changes.
+#[derive(Properties, PartialEq)]
+pub struct PageProps {
+    pub ui: Ui,
+    pub session: Handle<Session>,
+    pub view: Handle<View>,
 }
 
 impl Ui {

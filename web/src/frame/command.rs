@@ -21,18 +21,11 @@ use crate::state::stepper::Screen;
 use crate::state::view::View;
 use crate::state::views::overview::following::title;
 use crate::store::Handle;
-use crate::ui::{Icon, Ui, icon};
+use crate::ui::{Icon, PageProps, Ui, icon};
 
 /// Renders the line as items of the view's header, or nothing if the view shows no command.
 pub fn line(ui: &Ui, session: &Handle<Session>, view: &Handle<View>) -> Html {
     html! { <Line ui={ui.clone()} session={session.clone()} view={view.clone()} /> }
-}
-
-#[derive(Properties, PartialEq)]
-struct Props {
-    ui: Ui,
-    session: Handle<Session>,
-    view: Handle<View>,
 }
 
 /// How a command stands: a class, an icon and a name.
@@ -64,7 +57,7 @@ impl Status {
 }
 
 #[component(Line)]
-fn line_of_view(props @ Props { ui, session, view }: &Props) -> Html {
+fn line_of_view(props @ PageProps { ui, session, view }: &PageProps) -> Html {
     let (t, kind, request) = (ui.t, view.view_kind, &session.path.request);
     let selection = || ChangesQuery { selection: view.cluster.changes.selection.clone() };
     let changes =
@@ -152,8 +145,8 @@ fn line_of_view(props @ Props { ui, session, view }: &Props) -> Html {
 
 /// Says what the view draws, if that is not the data of its command.
 #[hook]
-fn use_instead(props: &Props, has_line: bool) -> Option<String> {
-    let Props { ui, session, view } = props;
+fn use_instead(props: &PageProps, has_line: bool) -> Option<String> {
+    let PageProps { ui, session, view } = props;
     let (t, selected, kind) = (ui.t, &view.cluster, Some(view.view_kind).filter(|_| has_line));
     let around = match kind {
         Some(ViewKind::Keys | ViewKind::Bytes) => Some(selected.keys.revision),

@@ -8,7 +8,7 @@ use crate::components::upload;
 use crate::state::components::files::upload::UploadTarget;
 use crate::state::learn::course::Course;
 use crate::state::page::CourseIntent;
-use crate::ui::Ui;
+use crate::ui::{Ui, UiProps};
 
 /// Renders the last section of Learn.
 pub fn section(ui: &Ui, course: &Course) -> Html {
@@ -58,14 +58,9 @@ pub fn section(ui: &Ui, course: &Course) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct StartOverProps {
-    ui: Ui,
-}
-
 /// Deletes the name and all progress after a confirmation, for the next learner at a shared computer.
 #[component(StartOver)]
-fn start_over(props: &StartOverProps) -> Html {
+fn start_over(props: &UiProps) -> Html {
     let (t, ui) = (props.ui.t, props.ui.clone());
     let confirming = use_state(|| false);
     let (toggle, done) = (confirming.clone(), confirming.clone());

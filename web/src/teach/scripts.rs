@@ -11,15 +11,10 @@ use crate::state::page::SlideIntent;
 use crate::state::teach::TeachTab;
 use crate::state::view::ViewAction;
 use crate::state::views::overview::example;
-use crate::ui::{Icon, Ui, icon};
-
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-}
+use crate::ui::{Icon, UiProps, icon};
 
 #[component(Scripts)]
-pub fn scripts(Props { ui }: &Props) -> Html {
+pub fn scripts(UiProps { ui }: &UiProps) -> Html {
     let (t, catalog) = (ui.t, use_catalog(ui.t.0, true));
     let link = |id: &str, label: &str, onclick: Callback<MouseEvent>| {
         html! { <button data-present={id.to_owned()} {onclick}>{ label }</button> }

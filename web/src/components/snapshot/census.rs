@@ -12,19 +12,14 @@ use crate::components::view_layout::ViewLayout;
 use crate::effects::query::use_query;
 use crate::state::view::ViewAction;
 use crate::state::views::keys::KeysAction;
-use crate::ui::Ui;
-
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-}
+use crate::ui::{Ui, UiProps};
 
 fn checking(t: T) -> Html {
     html! { <p class="pad ink2" role="status">{ t.s(msg::SNAPSHOT_CHECKING) }</p> }
 }
 
 #[component(CensusView)]
-pub fn census_view(Props { ui }: &Props) -> Html {
+pub fn census_view(UiProps { ui }: &UiProps) -> Html {
     let t = ui.t;
     let Some(census) = use_query(Some(CensusQuery {})).found() else { return checking(t) };
     let figure = html! {
@@ -78,7 +73,7 @@ pub fn census_view(Props { ui }: &Props) -> Html {
 
 /// The table of versions by itself.
 #[component(StoredVersions)]
-pub fn stored_versions(Props { ui }: &Props) -> Html {
+pub fn stored_versions(UiProps { ui }: &UiProps) -> Html {
     use_query(Some(CensusQuery {})).found().map_or_else(|| checking(ui.t), |census| versions(ui.t, &census))
 }
 

@@ -17,22 +17,13 @@ use crate::state::frame::transport::position::{Position, position};
 use crate::state::frame::transport::primary::Primary;
 use crate::state::learn::catalog::ILLUSTRATED;
 use crate::state::page::SteppingIntent;
-use crate::state::session::{Lifecycle, Session};
+use crate::state::session::Lifecycle;
 use crate::state::stepper::StepperAction;
-use crate::state::view::View;
-use crate::store::Handle;
-use crate::ui::{Icon, Seg, Ui, icon};
-
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-    pub session: Handle<Session>,
-    pub view: Handle<View>,
-}
+use crate::ui::{Icon, PageProps, Seg, icon};
 
 /// Renders the footer, if there is something to step through.
 #[component(Transport)]
-pub fn transport(props: &Props) -> Html {
+pub fn transport(props: &PageProps) -> Html {
     let (t, s, v) = (props.ui.t, &*props.session, &*props.view);
     let (action, playing) = (Primary::of(s, v), v.stepper.playing);
     let can_play = !s.path.steps.passed.is_empty()
@@ -113,7 +104,7 @@ pub fn transport(props: &Props) -> Html {
 
 /// The size of a step, the speed of virtual time and the breakpoints.
 #[component(Options)]
-fn options(props: &Props) -> Html {
+fn options(props: &PageProps) -> Html {
     let (t, s, v) = (props.ui.t, &*props.session, &*props.view);
     let MenuHandle { root, button, open, onkeydown, .. } = use_menu(".step-options > button");
     let strides = [(Stride::Phase, msg::STRIDE_PHASE), (Stride::Stage, msg::STRIDE_STAGE)];

@@ -14,17 +14,12 @@ use crate::state::page::ClusterIntent;
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::EncryptionAction;
 use crate::state::views::encryption::configuration::prefixes;
-use crate::ui::{Ui, typed};
+use crate::ui::{Ui, UiProps, typed};
 use i18n::{T, msg, num, say};
-
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-}
 
 /// Shows the file in *Details*.
 #[component(ConfigurationInForce)]
-pub fn configuration_in_force(Props { ui }: &Props) -> Html {
+pub fn configuration_in_force(UiProps { ui }: &UiProps) -> Html {
     match use_query(Some(EncryptionQuery { draft: None })).found() {
         Some(e) if e.text.is_empty() => html! { <p class="pad ink2">{ ui.t.s(msg::ENCRYPTION_NO_FILE) }</p> },
         Some(e) => listing(ui.t, &e),

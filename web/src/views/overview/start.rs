@@ -20,12 +20,10 @@ use crate::state::learn::course::NextLesson;
 use crate::state::learn::{Launch, LearnPage};
 use crate::state::page::CommandIntent;
 use crate::state::scenario::translate;
-use crate::state::session::Session;
-use crate::state::view::{View, ViewAction};
+use crate::state::view::ViewAction;
 use crate::state::views::bytes::{BytesAction, Subject};
 use crate::state::views::overview::example;
-use crate::store::Handle;
-use crate::ui::{Icon, Ui, icon};
+use crate::ui::{Icon, PageProps, Ui, icon};
 
 /// The command that the heading names.
 const APPLY: &str = "kubectl apply";
@@ -36,15 +34,8 @@ const PUT: &str = "etcdctl put /demo/greeting hello";
 /// The command that a connected page suggests.
 const CREATE: &str = "kubectl create configmap hello";
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-    pub session: Handle<Session>,
-    pub view: Handle<View>,
-}
-
 #[component(Start)]
-pub fn start(props @ Props { ui, session, .. }: &Props) -> Html {
+pub fn start(props @ PageProps { ui, session, .. }: &PageProps) -> Html {
     // The page that embeds the view has its own instructions, and an embed has no terminal.
     let (t, embedded) = (ui.t, *use_memo((), |()| host::embedded()));
     if let Some(relay) = &session.relay {
@@ -100,7 +91,7 @@ fn marked(text: &str, word: &str, markup: Html) -> Html {
 }
 
 /// Renders the button that starts or continues the course.
-fn learn(Props { ui, session, view }: &Props) -> Html {
+fn learn(PageProps { ui, session, view }: &PageProps) -> Html {
     let (t, dispatcher, next) = (ui.t, ui.dispatcher.clone(), session.course.next_lesson);
     let label = match next {
         NextLesson::First | NextLesson::Continue(0) => t.s(msg::START_TOUR).to_owned(),
@@ -124,7 +115,7 @@ fn learn(Props { ui, session, view }: &Props) -> Html {
 }
 
 /// Renders the button that follows the editor's manifest, or a write of one key if no manifest can be applied.
-fn explore(Props { ui, session, view }: &Props) -> Html {
+fn explore(PageProps { ui, session, view }: &PageProps) -> Html {
     let t = ui.t;
     let put = !session.has_api_server() && !view.editor.doc.is_script();
     let label = if put { t.s(msg::START_PUT).to_owned() } else { Primary::Apply.label(t, session, view) };
@@ -171,7 +162,7 @@ fn tile_menu(TileMenuProps { name, part, tile, children }: &TileMenuProps) -> Ht
 }
 
 /// Renders the tile of the examples that the cluster can run. Only one runs at a time.
-fn examples(Props { ui, session, view }: &Props) -> Html {
+fn examples(PageProps { ui, session, view }: &PageProps) -> Html {
     let (t, is_busy) = (ui.t, view.cluster.scenario.as_ref().is_some_and(|s| s.example().is_some()));
     let button = |example: Example| {
         let (label, description) = example::texts(example);
@@ -227,7 +218,7 @@ fn own_data(ui: &Ui) -> Html {
 }
 
 /// Says what the chosen example or lesson is waiting for.
-fn status(Props { ui, view, .. }: &Props) -> Option<String> {
+fn status(PageProps { ui, view, .. }: &PageProps) -> Option<String> {
     let running = view.cluster.scenario.as_ref().filter(|playing| playing.example().is_some());
     let queued = view.launch.as_ref().filter(|launch| launch.is_on_start_screen());
     let note = running.map(|playing| translate(ui.t, &playing.now.caption.note));

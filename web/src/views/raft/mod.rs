@@ -35,11 +35,9 @@ use crate::state::page::ClusterIntent;
 use crate::state::ptr::Ptr;
 use crate::state::scenario::Moment;
 use crate::state::scenario::ScenarioAction;
-use crate::state::session::Session;
-use crate::state::view::{View, ViewAction};
+use crate::state::view::ViewAction;
 use crate::state::views::raft::{RaftAction, Selected};
-use crate::store::Handle;
-use crate::ui::Ui;
+use crate::ui::{PageProps, Ui};
 
 /// The tools that take the place of the rows, each with its `data-menu` and its label.
 const PANELS: [(Tool, &str, Msg); 3] = [
@@ -145,16 +143,9 @@ fn heal(props: &Props) {
     });
 }
 
-#[derive(Properties, PartialEq)]
-pub struct RaftProps {
-    pub ui: Ui,
-    pub session: Handle<Session>,
-    pub view: Handle<View>,
-}
-
 /// Gathers what the view's parts draw.
 #[component(Raft)]
-pub fn raft(RaftProps { ui, session, view }: &RaftProps) -> Html {
+pub fn raft(PageProps { ui, session, view }: &PageProps) -> Html {
     let (state, trace) = (&view.cluster.raft, session.replication.write.as_ref().map(|write| write.trace));
     let scenario = view.cluster.scenario.as_ref().filter(|playing| playing.example().is_none());
     let request = use_query(trace.map(|_| PathQuery { trace })).found();
