@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::Props;
 use crate::state::page::SteppingIntent;
 use crate::state::view::ViewAction;
-use crate::state::views::raft::sequence::{LANE, LEFT, Line, moments, place, short};
+use crate::state::views::raft::sequence::{LANE, LEFT, moments, place, short};
 use crate::state::views::raft::{RaftAction, Selected};
 
 const TOP: f64 = 18.0;
@@ -95,16 +95,16 @@ fn drawing(props: &Props, width: f64, on: Option<u64>) -> Html {
     let lines: Vec<Html> = m.list.iter().map(|msg| {
         let from = (x(msg.sent), lane(&msg.from));
         let mut waits = short(from, lane(&msg.to), step);
-        waits.to.0 = waits.to.0.min(width - 8.0);
-        let (class, mark, line) = match msg.delivery {
-            Delivery::Arrives(at) if at <= m.now => ("raft-message", "", Line { from, to: (x(at), lane(&msg.to)) }),
+        waits.0 = waits.0.min(width - 8.0);
+        let (class, mark, to) = match msg.delivery {
+            Delivery::Arrives(at) if at <= m.now => ("raft-message", "", (x(at), lane(&msg.to))),
             Delivery::Arrives(_) => ("raft-message fly", "›", waits),
             Delivery::Held => ("raft-message held", "‖", waits),
             Delivery::Lost | Delivery::Dropped => ("raft-message lost", "✕", waits),
         };
         let plain = matches!(msg.meaning(), Meaning::Heartbeat | Meaning::HeartbeatResponse | Meaning::Acknowledge);
         let class = classes!(class, plain.then_some("dim"), (on == Some(msg.id)).then_some("on"));
-        let (down, text) = (line.to.1 >= from.1, label(props.ui.t, msg, props.write_index()));
+        let (down, text) = (to.1 >= from.1, label(props.ui.t, msg, props.write_index()));
         let side = row(&msg.from) * 2 + usize::from(down);
         if !plain && let Some(left) = place(&mut taken[side], from.0, &text, width) {
             let y = from.1 + if down { -6.0 } else { 14.0 };
@@ -114,8 +114,8 @@ fn drawing(props: &Props, width: f64, on: Option<u64>) -> Html {
             labels.push(html! {
                 <text
                     class={class.clone()}
-                    x={line.to.0.to_string()}
-                    y={(line.to.1 + 4.0).to_string()}
+                    x={to.0.to_string()}
+                    y={(to.1 + 4.0).to_string()}
                     text-anchor="middle"
                 >
                     { mark }
@@ -128,15 +128,15 @@ fn drawing(props: &Props, width: f64, on: Option<u64>) -> Html {
                 {class}
                 x1={from.0.to_string()}
                 y1={from.1.to_string()}
-                x2={line.to.0.to_string()}
-                y2={line.to.1.to_string()}
+                x2={to.0.to_string()}
+                y2={to.1.to_string()}
             />
         };
         html! {
             <g {class} onclick={click}>
                 { draw("hit") }
                 { draw("") }
-                if mark.is_empty() { <circle cx={line.to.0.to_string()} cy={line.to.1.to_string()} r="2.5" /> }
+                if mark.is_empty() { <circle cx={to.0.to_string()} cy={to.1.to_string()} r="2.5" /> }
             </g>
         }
     }).collect();

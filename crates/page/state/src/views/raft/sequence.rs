@@ -27,21 +27,12 @@ pub fn moments(m: &Messages) -> Vec<u64> {
     all
 }
 
-/// The ends of a message's line, in px.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Line {
-    /// On the sender's lifeline.
-    pub from: (f64, f64),
-    /// On the receiver's lifeline, or short of it.
-    pub to: (f64, f64),
-}
-
-/// Returns the line of an undelivered message, which stops short of its receiver.
-pub fn short(from: (f64, f64), receiver: f64, step: f64) -> Line {
+/// Returns where the line of an undelivered message ends, in px: short of its receiver's lifeline.
+pub fn short(from: (f64, f64), receiver: f64, step: f64) -> (f64, f64) {
     let (way, gap) = (receiver - from.1, LANE * SHORT);
     let part = 1.0 - gap / way.abs().max(LANE);
     let right = if way.abs() > LANE { STEEP } else { FLAT };
-    Line { from, to: (from.0 + step * right * part, from.1 + way * part) }
+    (from.0 + step * right * part, from.1 + way * part)
 }
 
 /// The labels on one side of a lifeline: left edge, right edge and text.
@@ -79,7 +70,7 @@ mod tests {
 
     #[test]
     fn a_lost_message_ends_between_lifelines() {
-        let lanes = |to: f64| (short((0.0, 0.0), to * LANE, 10.0).to.1 / LANE * 100.0).round();
+        let lanes = |to: f64| (short((0.0, 0.0), to * LANE, 10.0).1 / LANE * 100.0).round();
         assert_eq!([1.0, 2.0, -2.0].map(lanes), [55.0, 155.0, -155.0]);
     }
 
