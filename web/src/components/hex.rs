@@ -17,6 +17,15 @@ pub fn row_height(wide: usize) -> i32 {
     if wide == 8 { 24 } else { 20 }
 }
 
+/// Returns a scroll handler that keeps `top` at the first visible row of a grid.
+pub fn track_top_row(top: UseStateSetter<usize>, row_height: i32) -> Callback<Event> {
+    Callback::from(move |e: Event| {
+        if let Some(element) = e.target_dyn_into::<web_sys::Element>() {
+            top.set((element.scroll_top() / row_height).max(0) as usize);
+        }
+    })
+}
+
 /// Refers to a layer of a query result without copying it.
 pub struct LayerRef<W: 'static> {
     pub result: Ptr<W>,
@@ -111,14 +120,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let styled =
         styled_bytes(layer, fields, &highlight, start, if last == 0 { 0 } else { bytes(last - 1).1 });
 
-    let onscroll = {
-        let top = top.clone();
-        Callback::from(move |e: Event| {
-            if let Some(element) = e.target_dyn_into::<web_sys::Element>() {
-                top.set((element.scroll_top() / high).max(0) as usize);
-            }
-        })
-    };
+    let onscroll = track_top_row(top.setter(), high);
     let go = {
         let (cursor, link, node) = (cursor.clone(), props.ui.dispatcher.clone(), node.clone());
         let at = props.at.clone();

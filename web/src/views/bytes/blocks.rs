@@ -7,6 +7,7 @@ use protocol::query::{Form, Layer, Value};
 use yew::prelude::*;
 
 use crate::components::cells::{Cells, StyledByte, byte_under_pointer, letters, styled_bytes};
+use crate::components::hex::track_top_row;
 use crate::components::scroll_to_field::use_scroll_to_field;
 use crate::components::size::use_size;
 use crate::highlight::use_highlight;
@@ -107,14 +108,7 @@ pub fn blocks(props: &Props) -> Html {
             (shift + last * row_bytes).min(shift + cipher_len),
         )
     });
-    let onscroll = {
-        let top = top.clone();
-        Callback::from(move |e: Event| {
-            if let Some(element) = e.target_dyn_into::<web_sys::Element>() {
-                top.set((element.scroll_top() / ROW).max(0) as usize);
-            }
-        })
-    };
+    let onscroll = track_top_row(top.setter(), ROW);
     let onkeydown = {
         let (cursor, link, value, plain, page) =
             (cursor.clone(), props.ui.dispatcher.clone(), v.clone(), props.plain, props.rows * row_bytes);

@@ -69,8 +69,7 @@ impl Scene {
 
     /// Returns a click handler that selects a position in this request.
     fn go(&self, position: StepperPosition) -> Callback<MouseEvent> {
-        let trace = self.path.request.trace;
-        self.ui.on(StepperAction::Go(Some(trace), position))
+        self.ui.on(StepperAction::Go(Some(self.path.request.trace), position))
     }
 }
 

@@ -92,54 +92,63 @@ fn drawing(props: &Props, width: f64, on: Option<u64>) -> Html {
     // A label goes on the side of the lifeline that its message does not cross.
     let mut taken = vec![Vec::new(); names.len() * 2 + 2];
     let mut labels = Vec::new();
-    let lines: Vec<Html> = m.list.iter().map(|msg| {
-        let from = (x(msg.sent), lane(&msg.from));
-        let mut waits = short(from, lane(&msg.to), step);
-        waits.0 = waits.0.min(width - 8.0);
-        let (class, mark, to) = match msg.delivery {
-            Delivery::Arrives(at) if at <= m.now => ("raft-message", "", (x(at), lane(&msg.to))),
-            Delivery::Arrives(_) => ("raft-message fly", "›", waits),
-            Delivery::Held => ("raft-message held", "‖", waits),
-            Delivery::Lost | Delivery::Dropped => ("raft-message lost", "✕", waits),
-        };
-        let plain = matches!(msg.meaning(), Meaning::Heartbeat | Meaning::HeartbeatResponse | Meaning::Acknowledge);
-        let class = classes!(class, plain.then_some("dim"), (on == Some(msg.id)).then_some("on"));
-        let (down, text) = (to.1 >= from.1, label(props.ui.t, msg, props.write_index()));
-        let side = row(&msg.from) * 2 + usize::from(down);
-        if !plain && let Some(left) = place(&mut taken[side], from.0, &text, width) {
-            let y = from.1 + if down { -6.0 } else { 14.0 };
-            labels.push(html! { <text x={left.to_string()} y={y.to_string()}>{ text }</text> });
-        }
-        if !mark.is_empty() {
-            labels.push(html! {
-                <text
-                    class={class.clone()}
-                    x={to.0.to_string()}
-                    y={(to.1 + 4.0).to_string()}
-                    text-anchor="middle"
-                >
-                    { mark }
-                </text>
-            });
-        }
-        let click = props.select(Selected::Message(vec![msg.clone()]));
-        let draw = |class| html! {
-            <line
-                {class}
-                x1={from.0.to_string()}
-                y1={from.1.to_string()}
-                x2={to.0.to_string()}
-                y2={to.1.to_string()}
-            />
-        };
-        html! {
-            <g {class} onclick={click}>
-                { draw("hit") }
-                { draw("") }
-                if mark.is_empty() { <circle cx={to.0.to_string()} cy={to.1.to_string()} r="2.5" /> }
-            </g>
-        }
-    }).collect();
+    let lines: Vec<Html> = m
+        .list
+        .iter()
+        .map(|msg| {
+            let from = (x(msg.sent), lane(&msg.from));
+            let mut waits = short(from, lane(&msg.to), step);
+            waits.0 = waits.0.min(width - 8.0);
+            let (class, mark, to) = match msg.delivery {
+                Delivery::Arrives(at) if at <= m.now => ("raft-message", "", (x(at), lane(&msg.to))),
+                Delivery::Arrives(_) => ("raft-message fly", "›", waits),
+                Delivery::Held => ("raft-message held", "‖", waits),
+                Delivery::Lost | Delivery::Dropped => ("raft-message lost", "✕", waits),
+            };
+            let plain = matches!(
+                msg.meaning(),
+                Meaning::Heartbeat | Meaning::HeartbeatResponse | Meaning::Acknowledge
+            );
+            let class = classes!(class, plain.then_some("dim"), (on == Some(msg.id)).then_some("on"));
+            let (down, text) = (to.1 >= from.1, label(props.ui.t, msg, props.write_index()));
+            let side = row(&msg.from) * 2 + usize::from(down);
+            if !plain && let Some(left) = place(&mut taken[side], from.0, &text, width) {
+                let y = from.1 + if down { -6.0 } else { 14.0 };
+                labels.push(html! { <text x={left.to_string()} y={y.to_string()}>{ text }</text> });
+            }
+            if !mark.is_empty() {
+                labels.push(html! {
+                    <text
+                        class={class.clone()}
+                        x={to.0.to_string()}
+                        y={(to.1 + 4.0).to_string()}
+                        text-anchor="middle"
+                    >
+                        { mark }
+                    </text>
+                });
+            }
+            let click = props.select(Selected::Message(vec![msg.clone()]));
+            let draw = |class| {
+                html! {
+                    <line
+                        {class}
+                        x1={from.0.to_string()}
+                        y1={from.1.to_string()}
+                        x2={to.0.to_string()}
+                        y2={to.1.to_string()}
+                    />
+                }
+            };
+            html! {
+                <g {class} onclick={click}>
+                    { draw("hit") }
+                    { draw("") }
+                    if mark.is_empty() { <circle cx={to.0.to_string()} cy={to.1.to_string()} r="2.5" /> }
+                </g>
+            }
+        })
+        .collect();
     html! {
         <svg class="sequence-diagram" width={width.to_string()} height={high.to_string()} aria-hidden="true">
             for n in names.iter() {
