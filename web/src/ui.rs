@@ -8,7 +8,7 @@ use crate::state::frame::parts::ViewParts;
 use crate::state::learn::Guidance;
 use crate::state::page::Message;
 use crate::state::session::Session;
-use crate::state::view::View;
+use crate::state::view::{View, ViewAction};
 use crate::store::{Dispatcher, Handle};
 use i18n::T;
 
@@ -47,6 +47,12 @@ impl Ui {
     pub fn on<E>(&self, message: impl Into<Message> + Clone + 'static) -> Callback<E> {
         let dispatcher = self.dispatcher.clone();
         Callback::from(move |_| dispatcher.dispatch(message.clone()))
+    }
+
+    /// Returns an event handler that applies several actions, in order.
+    pub fn on_each<E, const N: usize>(&self, actions: [ViewAction; N]) -> Callback<E> {
+        let dispatcher = self.dispatcher.clone();
+        Callback::from(move |_| actions.iter().for_each(|action| dispatcher.dispatch(action.clone())))
     }
 
     /// Reports whether a lesson is running.

@@ -109,11 +109,7 @@ pub fn inspector(props: &Props) -> Html {
 fn without_text(Props { ui, value, in_bytes }: &Props) -> Html {
     let reason = if value.error.is_some() { msg::INSPECTOR_UNREADABLE } else { msg::INSPECTOR_NO_OBJECT };
     let open = |subject| {
-        let view = ui.dispatcher.clone();
-        move |_| {
-            view.dispatch(ViewAction::Bytes(BytesAction::Subject(subject)));
-            view.dispatch(ViewAction::Show(ViewKind::Bytes));
-        }
+        ui.on_each([ViewAction::Bytes(BytesAction::Subject(subject)), ViewAction::Show(ViewKind::Bytes)])
     };
     html! {
         <div class="pad">

@@ -119,12 +119,8 @@ pub fn pages(ui: &Ui, view: &View) -> Html {
         }
     };
     let page = |name, picture, label, is_current: bool, action: FrameAction| {
-        let (ui, kind) = (ui.clone(), view.view_kind);
-        let onclick = Callback::from(move |_| {
-            ui.dispatch(ViewAction::Panel(None));
-            ui.dispatch(ViewAction::Open(kind));
-            ui.dispatch(action);
-        });
+        let actions = [ViewAction::Panel(None), ViewAction::Open(view.view_kind), ViewAction::Frame(action)];
+        let onclick = ui.on_each(actions);
         item(name, picture, label, is_current && view.shows_view(), onclick)
     };
     let learn = ui.on(ViewAction::Learn(Some(LearnPage::Index)));

@@ -106,11 +106,8 @@ fn key_use(t: T, used: &KeyUse) -> Html {
 }
 
 fn failure(ui: &Ui, Failure { object, error }: &Failure) -> Html {
-    let (view, key) = (ui.dispatcher.clone(), object.key.clone());
-    let onclick = move |_| {
-        view.dispatch(KeysAction::Select(Some(key.as_slice().into())));
-        view.dispatch(ViewAction::Show(ViewKind::Keys));
-    };
+    let select = KeysAction::Select(Some(object.key.as_slice().into()));
+    let onclick = ui.on_each([ViewAction::Keys(select), ViewAction::Show(ViewKind::Keys)]);
     html! {
         <li>
             <button class="link" lang="en" {onclick}>{ object.to_string() }</button>

@@ -47,11 +47,8 @@ fn row(ui: &Ui, s: &StoredValues, rest: &str) -> Html {
         StoredState::Unserved => ("warn", "○ ", msg::ENCRYPTION_UNSERVED),
         StoredState::Unreadable => ("bad", "✕ ", msg::ENCRYPTION_UNREADABLE),
     };
-    let (view, key) = (ui.dispatcher.clone(), s.key.clone());
-    let open = Callback::from(move |_: MouseEvent| {
-        view.dispatch(KeysAction::Select(Some(key.as_slice().into())));
-        view.dispatch(ViewAction::Show(ViewKind::Keys));
-    });
+    let select = KeysAction::Select(Some(s.key.as_slice().into()));
+    let open = ui.on_each([ViewAction::Keys(select), ViewAction::Show(ViewKind::Keys)]);
     html! {
         <tr>
             <td lang="en">
