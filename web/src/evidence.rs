@@ -3,7 +3,7 @@
 //! A view marks them by setting `data-part` to the name of a [`Part`](protocol::lesson::Part) or an [`Item`]. One
 //! outline surrounds all elements with a mark. A list with `data-part-rows="2"` stands for its first two children.
 
-use protocol::lesson::{Evidence, Mark, Selection};
+use protocol::lesson::{Evidence, EvidenceMark, Selection};
 use trace::Phase;
 use yew::prelude::*;
 
@@ -53,8 +53,8 @@ const HIGHLIGHTED: [&str; 5] = [
 /// Returns the CSS selectors of the elements to outline. The first that matches any is used.
 fn selectors(evidence: &Evidence) -> Vec<String> {
     let name = match (&evidence.mark, evidence.selections.last()) {
-        (Some(Mark::Output { .. }), _) | (None, None) => return Vec::new(),
-        (Some(Mark::Part(part)), _) => part.name().to_owned(),
+        (Some(EvidenceMark::Output { .. }), _) | (None, None) => return Vec::new(),
+        (Some(EvidenceMark::Part(part)), _) => part.name().to_owned(),
         (None, Some(selection)) => match selection {
             Selection::Phase(phase) => Item::Phase(*phase).name(),
             Selection::Write(id) => Item::Write(*id).name(),
@@ -80,7 +80,7 @@ pub fn use_outline(evidence: Option<Evidence>, view: &View, shown: u32) {
     });
     use_effect_with((evidence, shown), |(evidence, _)| {
         match evidence.as_ref().map(|evidence| (evidence, &evidence.mark)) {
-            Some((_, Some(Mark::Output { terminal, text }))) => host::outline_output(*terminal, text),
+            Some((_, Some(EvidenceMark::Output { terminal, text }))) => host::outline_output(*terminal, text),
             Some((evidence, _)) => host::outline(selectors(evidence)),
             None => {}
         }

@@ -1,4 +1,4 @@
-// Serves a database file to an engine instance, one slice at a time. `Step` in crates/model/protocol/src/snapshot.rs
+// Serves a database file to an engine instance, one slice at a time. `FileResponse` in crates/model/protocol/src/snapshot.rs
 // defines the responses.
 
 import {

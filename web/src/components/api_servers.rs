@@ -1,7 +1,7 @@
 //! The bar that selects one of several API servers, crashes or suspends it, and flags where they disagree.
 
 use i18n::{Msg, msg, say, terms};
-use protocol::query::{ApiServer, ProcessState, Request};
+use protocol::query::{ApiServer, ProcessState, TracedRequest};
 use protocol::{Fault, ViewKind};
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ fn depends_on_server(kind: ViewKind) -> bool {
 }
 
 /// Renders the bar, if the cluster has several API servers and the view depends on which is selected.
-pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>) -> Html {
+pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<TracedRequest>>) -> Html {
     let (t, kind, all) = (ui.t, view.view_kind, &session.cluster.apiservers);
     let applies = ui.server.several && depends_on_server(kind);
     let Some(selected) = all.get(ui.server.index).filter(|_| applies) else { return Html::default() };

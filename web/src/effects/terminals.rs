@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use js_sys::{Array, JSON};
 use protocol::worker::ClusterKind;
-use protocol::{Command, Event, Input, TermId, View};
+use protocol::{Command, Event, Input, TermId, ViewCommand};
 use wasm_bindgen::prelude::*;
 
 use super::storage::{pref, set_pref};
@@ -147,7 +147,7 @@ pub fn enter(page: &Dispatcher, term: TermId, line: String) {
 /// Requests completions at a byte offset. The response carries the terminal's ID.
 pub fn complete(term: TermId, line: String, at: u32) {
     COMPLETING.set(term);
-    worker::send(&Command::View(View::Complete { request_id: term, term, line, at }));
+    worker::send(&Command::View(ViewCommand::Complete { request_id: term, term, line, at }));
 }
 
 /// Tells the page if the terminal is at the prompt that a line waits for.

@@ -2,7 +2,7 @@
 
 use i18n::{Msg, T, command, msg, num, say};
 use protocol::ViewKind;
-use protocol::explanation::command::{CommandExplanation, Mark};
+use protocol::explanation::command::{CommandExplanation, CommandStatus};
 use protocol::explanation::{Explanation, Outcome};
 use protocol::lesson::Part;
 use protocol::query::{ChangesQuery, CommandQuery, EncryptionQuery, KeyQuery, PathQuery};
@@ -35,14 +35,14 @@ pub struct Status(&'static str, Icon, Msg);
 impl Status {
     const PAUSED: Status = Status("paused", Icon::CirclePause, msg::OVERVIEW_PAUSED);
 
-    pub fn of(mark: Mark) -> Status {
+    pub fn of(mark: CommandStatus) -> Status {
         let (class, icon) = match mark {
-            Mark::Running => ("running", Icon::CirclePlay),
-            Mark::Success => ("succeeded", Icon::CircleCheck),
-            Mark::Failure => ("failed", Icon::CircleX),
-            Mark::Negative | Mark::Interrupted => ("uncertain", Icon::TriangleAlert),
-            Mark::Unknown => ("uncertain", Icon::CircleQuestionMark),
-            Mark::NotModelled => ("not-modelled", Icon::Signpost),
+            CommandStatus::Running => ("running", Icon::CirclePlay),
+            CommandStatus::Success => ("succeeded", Icon::CircleCheck),
+            CommandStatus::Failure => ("failed", Icon::CircleX),
+            CommandStatus::Negative | CommandStatus::Interrupted => ("uncertain", Icon::TriangleAlert),
+            CommandStatus::Unknown => ("uncertain", Icon::CircleQuestionMark),
+            CommandStatus::NotModelled => ("not-modelled", Icon::Signpost),
         };
         Status(class, icon, command::mark(mark).1)
     }
@@ -98,15 +98,15 @@ fn line_of_view(props @ PageProps { ui, session, view }: &PageProps) -> Html {
         _ => (None, None, String::new()),
     };
     let (status, text) = match mark {
-        Some(Mark::Running) if session.notices.unresponsive.is_some() => {
-            (Some(Status::of(Mark::Unknown)), t.s(msg::NOTICE_UNRESPONSIVE).into())
+        Some(CommandStatus::Running) if session.notices.unresponsive.is_some() => {
+            (Some(Status::of(CommandStatus::Unknown)), t.s(msg::NOTICE_UNRESPONSIVE).into())
         }
-        Some(Mark::Running) if session.paused() => (Some(Status::PAUSED), text),
+        Some(CommandStatus::Running) if session.paused() => (Some(Status::PAUSED), text),
         mark => (mark.map(Status::of), text),
     };
     let is_overview = kind == ViewKind::Overview;
     let answer = failure::answer(&session.path.explanation, ui.guidance)
-        .filter(|_| is_overview && mark != Some(Mark::Success));
+        .filter(|_| is_overview && mark != Some(CommandStatus::Success));
     let is_stepping = || !matches!(view.stepper.cursor(&session.path).screen, Screen::Client | Screen::Start);
     let skip = transport::next_object(session).filter(|_| is_overview && is_stepping());
     let skip = skip.map(|_| ui.on(SteppingIntent::NextObject));
@@ -168,21 +168,21 @@ fn use_instead(props: &PageProps, has_line: bool) -> Option<String> {
 
 fn headline(t: T, e: &CommandExplanation) -> String {
     // A line shows its last failure, although it may have gone on.
-    let later =
-        (e.mark == Mark::Failure && e.later > 0).then(|| say!(t, msg::COMMAND_LATER, n = num(e.later)));
+    let later = (e.mark == CommandStatus::Failure && e.later > 0)
+        .then(|| say!(t, msg::COMMAND_LATER, n = num(e.later)));
     t.join(&[&command::headline(t, e), &later.unwrap_or_default()])
 }
 
 /// Returns how a request has ended, in the terms of a command.
-fn mark_of(e: &Explanation) -> Mark {
+fn mark_of(e: &Explanation) -> CommandStatus {
     match &e.outcome {
-        Outcome::InProgress => Mark::Running,
+        Outcome::InProgress => CommandStatus::Running,
         Outcome::Unknown { .. }
         | Outcome::PartlyLost { .. }
         | Outcome::Untraceable { .. }
-        | Outcome::StoredDespiteFailure { .. } => Mark::Unknown,
-        Outcome::Discarded { .. } => Mark::Failure,
-        outcome if outcome.is_failure() => Mark::Failure,
-        _ => Mark::Success,
+        | Outcome::StoredDespiteFailure { .. } => CommandStatus::Unknown,
+        Outcome::Discarded { .. } => CommandStatus::Failure,
+        outcome if outcome.is_failure() => CommandStatus::Failure,
+        _ => CommandStatus::Success,
     }
 }

@@ -2,7 +2,7 @@
 
 use i18n::{command, msg, num, say};
 use protocol::explanation::command::{CommandExplanation, CommandLine};
-use protocol::query::{ClientFilter, CommandsQuery, Request, ShownCommand};
+use protocol::query::{ClientFilter, CommandsQuery, ShownCommand, TracedRequest};
 use protocol::{RunId, TraceId};
 use yew::prelude::*;
 
@@ -89,7 +89,7 @@ fn list(props: &ListProps) -> Html {
             </li>
         }
     };
-    let write = |request: &Request| {
+    let write = |request: &TracedRequest| {
         let (ui, close, trace) = (props.ui.clone(), props.close.clone(), request.trace);
         let onclick = move |_| {
             ui.dispatch(SessionAction::Follow(Some(trace)));

@@ -2,7 +2,7 @@
 
 use i18n::msg;
 use protocol::ViewKind;
-use protocol::lesson::Mark;
+use protocol::lesson::EvidenceMark;
 use protocol::worker::Request;
 use yew::prelude::*;
 
@@ -29,7 +29,8 @@ pub fn scenario_bar(Props { ui, scenario, cluster, view }: &Props) -> Html {
     let t = ui.t;
     let catalog = use_catalog(t.0, true);
     let is_on_screen = |evidence: &protocol::lesson::Evidence| {
-        matches!(evidence.mark, Some(Mark::Output { .. })) || evidence.view.view == Some(view.view_kind)
+        matches!(evidence.mark, Some(EvidenceMark::Output { .. }))
+            || evidence.view.view == Some(view.view_kind)
     };
     use_outline(scenario.evidence.clone().filter(is_on_screen), view, *cluster);
     let answer = catalog.as_ref().and_then(|catalog| catalog.answer(&scenario.answer));

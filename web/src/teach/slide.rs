@@ -4,7 +4,7 @@ use gradebook::table::letter;
 use i18n::lesson::controls;
 use i18n::{T, msg, say};
 use protocol::Input;
-use protocol::lesson::{Line, Mark, Run};
+use protocol::lesson::{EvidenceMark, Inline, Line};
 use protocol::slides::{Caption, Emphasis, Failure, Placement, Slide, Snippet, Solution, Source};
 use yew::prelude::*;
 
@@ -28,11 +28,11 @@ pub struct Props {
 
 /// Renders a text. Its terms are not links, because the glossary would cover the view.
 fn line(line: &Line) -> Html {
-    let run = |run: &Run| match run {
-        Run::Text(text) => html! { { text } },
-        Run::Code(text) | Run::Command(text) => html! { <code lang="en">{ words(text) }</code> },
-        Run::Term(text) => html! { <b class={part_class(text)}>{ text }</b> },
-        Run::Value(text) => html! { <b>{ text }</b> },
+    let run = |run: &Inline| match run {
+        Inline::Text(text) => html! { { text } },
+        Inline::Code(text) | Inline::Command(text) => html! { <code lang="en">{ words(text) }</code> },
+        Inline::Term(text) => html! { <b class={part_class(text)}>{ text }</b> },
+        Inline::Value(text) => html! { <b>{ text }</b> },
     };
     line.iter().map(run).collect()
 }
@@ -130,8 +130,10 @@ fn failure(t: T, failure: &Failure) -> Html {
 #[component(SlidePanels)]
 pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     let (t, slide, has_arrived) = (ui.t, show.slide(), show.motion == Motion::Still);
-    let in_view =
-        slide.evidence.clone().filter(|e| has_arrived && !matches!(e.mark, Some(Mark::Output { .. })));
+    let in_view = slide
+        .evidence
+        .clone()
+        .filter(|e| has_arrived && !matches!(e.mark, Some(EvidenceMark::Output { .. })));
     use_outline(in_view, view, show.index as u32);
     use_effect_with((show.index, has_arrived), |_| crate::dom::reveal(".snippets :is(mark, ins)"));
     // While a press is played, the view has the screen, and the result is not given away.

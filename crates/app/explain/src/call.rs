@@ -9,7 +9,7 @@ use crate::subject::request_key;
 use crate::walk::Walk;
 use bytes::Bytes;
 use protocol::explanation::Failure;
-use protocol::explanation::call::{Delivery, Edit, EtcdCall, Reached, Reply};
+use protocol::explanation::call::{CallStatus, Edit, EtcdCall, Reached, Reply};
 use sim::SpanRecord;
 use trace::{Attribute, Stage, find};
 use wire::Message;
@@ -184,13 +184,13 @@ fn txn_keys(txn: &TxnRequest) -> String {
 
 fn members(walk: &Walk, call: &SpanRecord) -> Vec<Reached> {
     let delivery = match ending::failure(walk.t) {
-        None if ending::response(walk.t).is_some() => Delivery::Responded,
-        None => Delivery::Waiting,
+        None if ending::response(walk.t).is_some() => CallStatus::Responded,
+        None => CallStatus::Waiting,
         Some(Failure::Status { reason, message, .. }) if reason != "DeadlineExceeded" => {
-            Delivery::Error(message)
+            CallStatus::Error(message)
         }
-        Some(Failure::NoSpace(message)) => Delivery::Error(message),
-        Some(_) => Delivery::NoResponse,
+        Some(Failure::NoSpace(message)) => CallStatus::Error(message),
+        Some(_) => CallStatus::NoResponse,
     };
     let mut attempts = call.attributes.0.iter().rev();
     let last = attempts.find_map(|a| if let Attribute::SentTo(name) = a { Some(name.clone()) } else { None });
@@ -199,7 +199,7 @@ fn members(walk: &Walk, call: &SpanRecord) -> Vec<Reached> {
         || walk.t.spans.iter().find(|span| span.process != call.process).map(|span| span.process.to_string());
     let (names, delivery) = match (last.or_else(served), delivery) {
         (Some(name), delivery) => (vec![name], delivery),
-        (None, Delivery::NoResponse) => (endpoints(walk.context, call), Delivery::NoConnection),
+        (None, CallStatus::NoResponse) => (endpoints(walk.context, call), CallStatus::NoConnection),
         (None, delivery) => (endpoints(walk.context, call), delivery),
     };
     let addressed = |name| Reached { name, delivery: Some(delivery.clone()), ..Reached::default() };

@@ -8,7 +8,7 @@ use crate::{ending, summary};
 use apimachinery::json::Json;
 use indexmap::IndexMap;
 use protocol::explanation::{
-    Action, AdmissionSummary, Change, Effect, Explanation, Failure, NoWrite, Outcome, ReadVerdict, Source,
+    AdmissionSummary, ApiAction, Change, Effect, Explanation, Failure, NoWrite, Outcome, ReadVerdict, Source,
     Subject, Summary, WriteKind,
 };
 use trace::{Attribute, Phase, Pipeline, Stage, StorageOp, StorageResult, find};
@@ -116,8 +116,8 @@ fn change(walk: &Walk, e: &Explanation, admission: Option<&AdmissionSummary>) ->
         Some(pod.str_at("spec.nodeName").to_owned())
     };
     match (action, &summary::kind(walk)) {
-        (Action::DeleteCollection, _) => collection_deleted(walk),
-        (Action::Bind, _) if let Some(node) = node() => Change::Bound(node),
+        (ApiAction::DeleteCollection, _) => collection_deleted(walk),
+        (ApiAction::Bind, _) if let Some(node) = node() => Change::Bound(node),
         (_, WriteKind::Create) => Change::Created,
         (_, WriteKind::Delete) => Change::Deleted,
         (_, WriteKind::MarkForDeletion { finalizers, grace_seconds, .. }) if admission.is_none_or(marks) => {
@@ -184,8 +184,8 @@ fn without_revision(walk: &Walk, e: &Explanation) -> Outcome {
         .and_then(|span| find!(span.attributes, Attribute::Response { code, .. } => *code));
     let code = sent.or_else(|| ending::handled(walk.t)).unwrap_or(0);
     let outcome = match &e.subject {
-        Subject::Object(Action::Watch, _) => Some(Outcome::WatchOpened),
-        Subject::Object(Action::Get | Action::List, _) => read(walk, e),
+        Subject::Object(ApiAction::Watch, _) => Some(Outcome::WatchOpened),
+        Subject::Object(ApiAction::Get | ApiAction::List, _) => read(walk, e),
         Subject::Object(action, _) => not_written(walk, *action).map(Outcome::NotWritten),
         Subject::Etcd { .. } => etcd_without_revision(walk, e),
         Subject::Url(_) => None,
@@ -193,7 +193,7 @@ fn without_revision(walk: &Walk, e: &Explanation) -> Outcome {
     outcome.unwrap_or(Outcome::Responded(code))
 }
 
-fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
+fn not_written(walk: &Walk, action: ApiAction) -> Option<NoWrite> {
     let storage = walk.storage().map(|span| &span.attributes.0);
     let unchanged =
         storage.is_some_and(|all| all.contains(&Attribute::StorageResult(StorageResult::Unchanged)));
@@ -205,15 +205,15 @@ fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
     let evicted = !walk.t.spans.iter().any(sim::SpanRecord::has_payload);
     let body = request_body(walk.t).and_then(|body| inspect::object_json(&body).ok()?);
     let ignores_query =
-        matches!(action, Action::Delete | Action::DeleteCollection) && request_body(walk.t).is_some();
+        matches!(action, ApiAction::Delete | ApiAction::DeleteCollection) && request_body(walk.t).is_some();
     let dry_run = (!ignores_query && info(walk.t)?.query.split('&').any(|pair| pair.starts_with("dryRun=")))
         || body.is_some_and(|body| ["dryRun", "deleteOptions.dryRun"].iter().any(|at| body.at(at).is_some()));
     match action {
         _ if dry_run => Some(NoWrite::DryRun),
-        Action::Delete | Action::Evict | Action::DeleteCollection if evicted => None,
-        Action::Delete | Action::Evict if has_read => Some(NoWrite::AlreadyTerminating),
-        Action::DeleteCollection if matched => Some(NoWrite::AlreadyTerminating),
-        Action::DeleteCollection => Some(NoWrite::NoMatch),
+        ApiAction::Delete | ApiAction::Evict | ApiAction::DeleteCollection if evicted => None,
+        ApiAction::Delete | ApiAction::Evict if has_read => Some(NoWrite::AlreadyTerminating),
+        ApiAction::DeleteCollection if matched => Some(NoWrite::AlreadyTerminating),
+        ApiAction::DeleteCollection => Some(NoWrite::NoMatch),
         _ => unchanged.then_some(NoWrite::Unchanged),
     }
 }

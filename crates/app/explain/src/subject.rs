@@ -4,7 +4,7 @@ use crate::request_trace::{etcd_call, info, request_body};
 use crate::walk::Walk;
 use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::Json;
-use protocol::explanation::{Action, Object, Subject};
+use protocol::explanation::{ApiAction, Object, Subject};
 use trace::{Phase, RequestInfo, Stage};
 use wire::Message;
 use wire::etcdserverpb::{DeleteRangeRequest, PutRequest, RangeRequest, WatchCreateRequest};
@@ -54,25 +54,25 @@ pub fn request_key(method: &str, message: bytes::Bytes) -> Option<String> {
     (key != [0][..]).then(|| String::from_utf8_lossy(&key).into_owned())
 }
 
-pub(crate) fn action(info: &RequestInfo) -> Option<Action> {
+pub(crate) fn action(info: &RequestInfo) -> Option<ApiAction> {
     Some(match (info.verb.as_str(), info.resource.as_str(), info.subresource.as_str()) {
         (_, "", _) => return None,
-        ("create", "bindings", "") | ("create", "pods", "binding") => Action::Bind,
-        ("create", "pods", "eviction") => Action::Evict,
-        ("create", _, "") => Action::Create,
-        ("create", ..) => Action::Invoke,
-        ("update" | "patch", ..) => Action::Update,
-        ("delete", ..) => Action::Delete,
-        ("deletecollection", ..) => Action::DeleteCollection,
-        ("get", ..) => Action::Get,
-        ("list", ..) => Action::List,
-        ("watch", ..) => Action::Watch,
+        ("create", "bindings", "") | ("create", "pods", "binding") => ApiAction::Bind,
+        ("create", "pods", "eviction") => ApiAction::Evict,
+        ("create", _, "") => ApiAction::Create,
+        ("create", ..) => ApiAction::Invoke,
+        ("update" | "patch", ..) => ApiAction::Update,
+        ("delete", ..) => ApiAction::Delete,
+        ("deletecollection", ..) => ApiAction::DeleteCollection,
+        ("get", ..) => ApiAction::Get,
+        ("list", ..) => ApiAction::List,
+        ("watch", ..) => ApiAction::Watch,
         _ => return None,
     })
 }
 
-fn object(walk: &Walk, info: &RequestInfo, action: Action) -> Object {
-    let resource = if action == Action::Bind { "pods" } else { &info.resource };
+fn object(walk: &Walk, info: &RequestInfo, action: ApiAction) -> Object {
+    let resource = if action == ApiAction::Bind { "pods" } else { &info.resource };
     let known = catalog::by_gvr(&Gvr::new(&info.group, &info.version, resource));
     // A subresource's body, such as a Scale, has another kind than its object.
     let stages = [Stage::CacheRead, Stage::Deserialize, Stage::Strategy, Stage::Decode];
@@ -86,7 +86,7 @@ fn object(walk: &Walk, info: &RequestInfo, action: Action) -> Object {
         span.flatten().find_map(|span| Json::parse(span.output()?).ok()).or_else(sent)
     };
     // A create takes the name from its body, even if the path of a custom resource has one.
-    let unnamed = action == Action::Create || action == Action::Bind && info.name.is_empty();
+    let unnamed = action == ApiAction::Create || action == ApiAction::Bind && info.name.is_empty();
     let payload = (known.is_none() || unnamed).then(payload).flatten().unwrap_or_default();
     let kind = known.map_or(payload.str_at("kind"), |known| &known.kind);
     let kind = if kind.is_empty() { resource } else { kind };

@@ -12,14 +12,14 @@ use apimachinery::json::Json;
 use apimachinery::types::metav1::ObjectMeta;
 use bytes::Bytes;
 use encryption::{EncryptionConfiguration, Layout, PartKind, Prefix, Transformer, TransformerMap};
-use protocol::query::{DecodeStage, DecryptHint, Form, Layer, Step, Value};
+use protocol::query::{DecodeStage, DecodeStep, DecryptHint, Form, Layer, Value};
 
-fn step(stage: DecodeStage, found: impl Into<String>, after: usize) -> Step {
-    Step { stage, found: found.into(), after: after as u32, ..Step::default() }
+fn step(stage: DecodeStage, found: impl Into<String>, after: usize) -> DecodeStep {
+    DecodeStep { stage, found: found.into(), after: after as u32, ..DecodeStep::default() }
 }
 
-fn failed(stage: DecodeStage, found: impl Into<String>, error: impl Into<String>) -> Step {
-    Step { error: Some(error.into()), ..step(stage, found, 0) }
+fn failed(stage: DecodeStage, found: impl Into<String>, error: impl Into<String>) -> DecodeStep {
+    DecodeStep { error: Some(error.into()), ..step(stage, found, 0) }
 }
 
 /// Returns the encryption prefix of a value, or `identity` for plaintext.
@@ -52,19 +52,19 @@ fn decrypt_hint(stored: &[u8]) -> DecryptHint {
 }
 
 /// Returns the decoding steps for a stored value, given the result of decrypting it.
-pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
+pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<DecodeStep> {
     let mut out = Vec::new();
     let plain = match decrypted {
         Ok(plain) => plain,
         Err(error) => {
             let step = failed(DecodeStage::Transformer, encryption_prefix(stored, None), error);
-            out.push(Step { hint: decrypt_hint(stored), ..step });
+            out.push(DecodeStep { hint: decrypt_hint(stored), ..step });
             return out;
         }
     };
     out.push(step(DecodeStage::Transformer, encryption_prefix(stored, Some(plain.len())), plain.len()));
     if let Err(error) = later::require_uncompressed(plain) {
-        out.push(Step { is_compressed: true, ..failed(DecodeStage::Codec, "\\0k8s", error) });
+        out.push(DecodeStep { is_compressed: true, ..failed(DecodeStage::Codec, "\\0k8s", error) });
         return out;
     }
     if let Err(error) = require_bounded(plain) {

@@ -12,7 +12,7 @@ use apimachinery::codec::{self, spans::FieldSpan};
 use apimachinery::types::metav1::WatchEvent;
 use bytes::Bytes;
 use indexmap::IndexMap;
-use protocol::query::{Field, Form, Layer, Mark, Origin, Part, Role};
+use protocol::query::{Field, FieldRange, Form, Layer, Origin, Part, Role};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use wire::http::Version;
@@ -115,14 +115,14 @@ impl Fields {
 }
 
 /// A range of plaintext that belongs to a field.
-struct FieldRange {
+struct FieldExtent {
     field: u32,
     range: Range<usize>,
     role: Role,
 }
 
 /// Returns the field ranges of an encoded object, or nothing for other data.
-fn field_ranges(data: &[u8], fields: &mut Fields, from: &Provenance) -> Vec<FieldRange> {
+fn field_ranges(data: &[u8], fields: &mut Fields, from: &Provenance) -> Vec<FieldExtent> {
     // The fields of a Status response must not be linked to the object's fields of the same name.
     if data.len() > MAX_MARKED_BYTES || is_status(data) {
         return Vec::new();
@@ -140,7 +140,7 @@ fn field_ranges(data: &[u8], fields: &mut Fields, from: &Provenance) -> Vec<Fiel
         let value = if name { Role::Tag } else { Role::Value };
         for (range, role) in [(s.tag.start..s.value.start, Role::Tag), (s.value.clone(), value)] {
             if !(range.is_empty() || entry && role == Role::Value) {
-                out.push(FieldRange { field, range, role });
+                out.push(FieldExtent { field, range, role });
             }
         }
     }
@@ -276,7 +276,7 @@ fn part(l: &mut Layer, name: &str, range: Range<usize>) {
 }
 
 fn mark(l: &mut Layer, field: u32, range: Range<usize>, role: Role) {
-    l.marks.push(Mark { field, start: range.start as u32, end: range.end as u32, role });
+    l.marks.push(FieldRange { field, start: range.start as u32, end: range.end as u32, role });
 }
 
 fn plain(l: &mut Layer, data: &[u8], offset: usize, fields: &mut Fields, from: &Provenance) {

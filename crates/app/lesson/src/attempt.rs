@@ -18,7 +18,7 @@ use crate::step_request::StepRequests;
 use crate::target;
 use cel::Value;
 use protocol::Input;
-use protocol::lesson::{Evidence, LessonAction, Miss, Position, Selection, ViewSelection};
+use protocol::lesson::{Evidence, LessonAction, Miss, Selection, TimelinePosition, ViewSelection};
 use session::Session;
 
 const SECOND: u64 = 1_000_000_000;
@@ -81,8 +81,8 @@ impl StepState {
         self.keep.iter().any(KeepState::is_broken)
     }
 
-    pub(crate) fn start(&self) -> Position {
-        Position { event: self.event, inputs: self.inputs }
+    pub(crate) fn start(&self) -> TimelinePosition {
+        TimelinePosition { event: self.event, inputs: self.inputs }
     }
 
     pub(crate) fn is_asking(&self, step: &StepSpec) -> bool {
@@ -386,7 +386,8 @@ impl Attempt {
     /// Records an input that the session has applied, then evaluates the current action.
     pub fn input(&mut self, input: &Input, session: &Session) {
         let now = session.world().sim().now().0;
-        let before = Position { event: session.progress().event, inputs: self.input_times.len() as u32 };
+        let before =
+            TimelinePosition { event: session.progress().event, inputs: self.input_times.len() as u32 };
         self.input_times.push(now - self.start);
         self.history.input(input, before, session);
         self.note_beginning(input, before);
@@ -411,7 +412,7 @@ impl Attempt {
     }
 
     /// Records the position before the input that begins the current wait or control, from which it is replayed.
-    fn note_beginning(&mut self, input: &Input, before: Position) {
+    fn note_beginning(&mut self, input: &Input, before: TimelinePosition) {
         let number = self.steps.len();
         let begins = self.current_action().is_some_and(|(action, state)| match (&action.kind, input) {
             (Kind::Wait, Input::Lesson(LessonAction::Play { step })) => usize::from(*step) == number,

@@ -10,7 +10,7 @@ use crate::progress::{self, has_failed, is_command_of};
 use crate::reader::Diagnostics;
 use crate::view::ViewSelection;
 use collect::CollectTree;
-use protocol::lesson::{Lang, Mark, Reading, Selection};
+use protocol::lesson::{EvidenceMark, Lang, Reading, Selection};
 use protocol::teach::{ProblemKind, Warning};
 use session::{CommandRecord, Session};
 
@@ -323,7 +323,8 @@ pub fn check_claims(player: &Player, index: usize) -> Result<(), (String, String
 /// Checks that the evidence of a step that has ended was in the cluster, or in the output of one of its commands.
 fn check_evidence(player: &Player, index: usize) -> Result<(), String> {
     let Some(state) = player.engine.attempt().map(|attempt| &attempt.steps[index]) else { return Ok(()) };
-    let Some(Mark::Output { terminal, text }) = state.evidence.clone().transpose()?.and_then(|e| e.mark)
+    let Some(EvidenceMark::Output { terminal, text }) =
+        state.evidence.clone().transpose()?.and_then(|e| e.mark)
     else {
         return Ok(());
     };

@@ -6,7 +6,7 @@ use crate::reader::Node;
 use crate::target::Target;
 use crate::view::{tab, view_kind};
 use cel::Program;
-use protocol::lesson::{self as page, Mark, Part, SelectionKind, ViewSelection};
+use protocol::lesson::{self as page, EvidenceMark, Part, SelectionKind, ViewSelection};
 use protocol::{TermId, ViewKind};
 
 /// Evidence as it is written in a lesson file.
@@ -82,8 +82,10 @@ impl Evidence {
     /// Finds the evidence in the cluster. Fails like [`Target::resolve`].
     pub fn resolve(&self, scope: &GoalScope) -> Result<page::Evidence, String> {
         let mark = match &self.output {
-            Some((terminal, text)) => Some(Mark::Output { terminal: *terminal, text: scope.fill(text)? }),
-            None => self.part.map(Mark::Part),
+            Some((terminal, text)) => {
+                Some(EvidenceMark::Output { terminal: *terminal, text: scope.fill(text)? })
+            }
+            None => self.part.map(EvidenceMark::Part),
         };
         let selections = self.targets.iter().map(|target| target.resolve(scope)).collect::<Result<_, _>>()?;
         Ok(page::Evidence { view: self.view.clone(), selections, mark })

@@ -192,7 +192,7 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
     });
     let claims_a_goal = result.attempt.claims.iter().any(|claim| claim.goals.contains(&true));
     let marks = Marks {
-        title: shown.about.title.iter().map(page::Run::text).collect(),
+        title: shown.about.title.iter().map(page::Inline::text).collect(),
         spelling: None,
         is_started: !actions.is_empty() || !result.earlier.is_empty() || claims_a_goal,
         shown: helped.iter().filter(|(step, goal)| grade.steps[*step].goals[*goal]).count(),

@@ -1,6 +1,6 @@
 //! Remembers which of the learner's inputs changed the cluster, so that a loss can be traced to one.
 
-use protocol::lesson::Position;
+use protocol::lesson::TimelinePosition;
 use protocol::{Input, TermId};
 use session::Session;
 
@@ -9,7 +9,7 @@ struct Entered {
     terminal: TermId,
     line: String,
     /// The position before it.
-    before: Position,
+    before: TimelinePosition,
     /// The virtual time of the command's latest input, in nanoseconds.
     since: u64,
 }
@@ -21,7 +21,7 @@ pub struct InputHistory {
     /// The ID of the last [`sim::Sim::last_changer`] that has been looked at.
     seen: Option<u64>,
     /// Those inputs, and the position before them. A command is given by its first line.
-    pub last_change: Option<(Vec<Input>, Position)>,
+    pub last_change: Option<(Vec<Input>, TimelinePosition)>,
 }
 
 impl InputHistory {
@@ -31,7 +31,7 @@ impl InputHistory {
     }
 
     /// Records an input that the session has applied.
-    pub fn input(&mut self, input: &Input, before: Position, session: &Session) {
+    pub fn input(&mut self, input: &Input, before: TimelinePosition, session: &Session) {
         self.update(session);
         let since = session.progress().now;
         match input {

@@ -9,7 +9,7 @@ use crate::markup::Text;
 use crate::reader::Node;
 use cel::Program;
 use protocol::Input;
-use protocol::lesson::Position;
+use protocol::lesson::TimelinePosition;
 
 /// An item of a step's `keep`.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,7 +46,7 @@ impl Keep {
 }
 
 /// The inputs that broke a keep condition, if any, and the position before them.
-pub type Cause = (Vec<Input>, Position);
+pub type Cause = (Vec<Input>, TimelinePosition);
 
 /// The latest judgement of a keep condition.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,7 +8,7 @@ use crate::variables::Variant;
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
 use protocol::lesson::{Lang, LessonAction, LessonSummary};
-use protocol::{Command, Config, Event, Input, Mode, Run, RunProgress, View};
+use protocol::{Command, Config, Event, Input, Mode, Run, RunProgress, ViewCommand};
 use session::{CommandRecord, Session};
 
 /// A lesson's cluster and a learner's attempt at it, in the page, a replay or a check.
@@ -90,7 +90,7 @@ impl LessonSession {
     /// Applies a command. Its events are returned by [`Self::take_events`].
     pub fn handle(&mut self, command: Command) {
         match command {
-            Command::View(View::Draft { text, step }) => {
+            Command::View(ViewCommand::Draft { text, step }) => {
                 if let (Some(attempt), Ok(draft)) = (&mut self.attempt, Lesson::parse(&text)) {
                     attempt.revise(draft, step, &self.session);
                     self.apply_freeze();

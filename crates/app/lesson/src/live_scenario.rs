@@ -1,7 +1,7 @@
 //! Plays the scenarios of `static/scenarios` in the running cluster, one [`Turn`] at a time.
 //!
 //! They have the moves of lessons and answers, and also `pause`. The cluster is the user's and runs in real time, so
-//! [`turn`] never runs it. It only says what is due at a [`Position`]; see [`protocol::scenario`].
+//! [`turn`] never runs it. It only says what is due at a [`ScenarioPosition`]; see [`protocol::scenario`].
 //!
 //! ```yaml
 //! crash:
@@ -22,7 +22,7 @@ use crate::moves::Move;
 use crate::reader::{Diagnostics, Node, Rules};
 use cel::Program;
 use protocol::Input;
-use protocol::scenario::{Caption, Position, ScenarioId, State, Translated, Turn};
+use protocol::scenario::{Caption, ScenarioId, ScenarioPosition, State, Translated, Turn};
 use session::Session;
 
 const EXAMPLES: &str = include_str!("../../../../static/scenarios/examples.yaml");
@@ -40,7 +40,7 @@ pub(crate) struct LiveStep {
 }
 
 /// Returns what must be done at a position, or `None` while the scenario only waits.
-pub fn turn(session: &Session, from: &Position) -> Option<Turn> {
+pub fn turn(session: &Session, from: &ScenarioPosition) -> Option<Turn> {
     let (inputs, caption) = Default::default();
     let mut turn = Turn { from: from.clone(), inputs, to: from.clone(), caption, state: State::Running };
     turn.state = advance(&mut turn, session).unwrap_or_else(State::Failed);
@@ -101,7 +101,7 @@ fn advance(turn: &mut Turn, session: &Session) -> Result<State, String> {
 }
 
 /// Reads the step at a position, and first adds the values that it remembers, unless the position has them.
-pub(crate) fn begin_step(at: &mut Position, session: &Session) -> Result<LiveStep, String> {
+pub(crate) fn begin_step(at: &mut ScenarioPosition, session: &Session) -> Result<LiveStep, String> {
     let mut step = read_step(at)?;
     step.remember.retain(|(name, _)| at.values.iter().all(|(known, _)| known != name));
     if step.remember.is_empty() {
@@ -115,7 +115,7 @@ pub(crate) fn begin_step(at: &mut Position, session: &Session) -> Result<LiveSte
     read_step(at)
 }
 
-fn read_step(at: &Position) -> Result<LiveStep, String> {
+fn read_step(at: &ScenarioPosition) -> Result<LiveStep, String> {
     let (file, name) = match at.scenario {
         ScenarioId::Example(example) => (EXAMPLES, example.name()),
         ScenarioId::Raft(scenario) => (RAFT, scenario.name()),

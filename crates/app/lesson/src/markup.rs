@@ -6,7 +6,7 @@
 //! `{` starts an expression only before a letter and not after `$`, so JSON, JSONPath and `${name}` need no escaping.
 
 use cel::Program;
-use protocol::lesson::{Lang, Line, Run};
+use protocol::lesson::{Inline, Lang, Line};
 
 /// Literal text or a placeholder.
 #[derive(Clone, Debug, PartialEq)]
@@ -167,11 +167,11 @@ impl Markup {
             Piece::Placeholder(f) => fill(f),
         };
         let run = |part: &Part| match part {
-            Part::Plain(Piece::Text(t)) => Run::Text(t.clone()),
-            Part::Plain(Piece::Placeholder(f)) => Run::Value(fill(f)),
-            Part::Term(t) => Run::Term(t.clone()),
-            Part::Code(list) => Run::Code(list.iter().map(text).collect()),
-            Part::Command(list) => Run::Command(list.iter().map(text).collect()),
+            Part::Plain(Piece::Text(t)) => Inline::Text(t.clone()),
+            Part::Plain(Piece::Placeholder(f)) => Inline::Value(fill(f)),
+            Part::Term(t) => Inline::Term(t.clone()),
+            Part::Code(list) => Inline::Code(list.iter().map(text).collect()),
+            Part::Command(list) => Inline::Command(list.iter().map(text).collect()),
         };
         self.paragraphs.iter().map(|p| p.iter().map(run).collect()).collect()
     }
@@ -179,7 +179,7 @@ impl Markup {
     /// Renders all paragraphs as one text. The page shows the line feed between two as a space.
     pub fn line(&self, fill: &dyn Fn(&Program) -> String) -> Line {
         let lines = self.paragraphs(fill);
-        lines.join(&Run::Text("\n".to_owned()))
+        lines.join(&Inline::Text("\n".to_owned()))
     }
 }
 
@@ -260,12 +260,12 @@ mod tests {
 
     #[test]
     fn parses_markup() {
-        let text = |t: &str| Run::Text(t.into());
-        let (code, value) = (|t: &str| Run::Code(t.into()), |t: &str| Run::Value(t.into()));
+        let text = |t: &str| Inline::Text(t.into());
+        let (code, value) = (|t: &str| Inline::Code(t.into()), |t: &str| Inline::Value(t.into()));
         assert_eq!(line("a `b` c"), [text("a "), code("b"), text(" c")]);
         assert_eq!(
             line("a *세대*(generation)"),
-            [text("a "), Run::Term("세대".into()), text("(generation)")]
+            [text("a "), Inline::Term("세대".into()), text("(generation)")]
         );
         assert_eq!(line("at {revision}."), [text("at "), value("<revision>"), text(".")]);
         assert_eq!(line("`get --rev={was.x}`"), [code("get --rev=<was.x>")]);
@@ -277,7 +277,7 @@ mod tests {
     #[test]
     fn code_that_is_alone_on_one_of_several_lines_is_a_command() {
         let commands = |text| {
-            let command = |run| if let Run::Command(command) = run { Some(command) } else { None };
+            let command = |run| if let Inline::Command(command) = run { Some(command) } else { None };
             line(text).into_iter().filter_map(command).collect::<Vec<_>>()
         };
         assert_eq!(commands("Run:\n\n`rm -rf a`\n\n`ls {leader}`"), ["rm -rf a", "ls <leader>"]);
@@ -294,10 +294,10 @@ mod tests {
     #[test]
     fn prose_keeps_braces_and_the_text_of_a_link() {
         let expected = [
-            Run::Text("[a] b, c ".into()),
-            Run::Term("d".into()),
-            Run::Text(" ".into()),
-            Run::Code("{end}".into()),
+            Inline::Text("[a] b, c ".into()),
+            Inline::Term("d".into()),
+            Inline::Text(" ".into()),
+            Inline::Code("{end}".into()),
         ];
         assert_eq!(prose("[a] [b](answer:x), [c](answer:y) *d* `{end}`").unwrap(), expected);
         assert!(prose("[a](answer:x").is_err());

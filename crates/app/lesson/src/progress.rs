@@ -6,7 +6,7 @@ use crate::sent_requests;
 use crate::target::{self, Target};
 use cel::{Program, Value};
 use collect::CollectTree;
-use protocol::lesson::{Miss, Position, Selection, SentRequest};
+use protocol::lesson::{Miss, Selection, SentRequest, TimelinePosition};
 use protocol::{Fault, Input};
 use session::CommandRecord;
 use std::collections::BTreeMap;
@@ -52,7 +52,7 @@ pub struct ActionState {
     /// The index in [`ActionSpec::mistakes`] of the last answer, if it is one of them.
     pub(crate) mistake: Option<usize>,
     /// The position before the input that began it: Play for a wait, and otherwise the first after its turn came.
-    pub(crate) began: Option<Position>,
+    pub(crate) began: Option<TimelinePosition>,
     /// The virtual time since which a find or enter action has had no answer, in nanoseconds.
     pub(crate) missing_since: Option<u64>,
     /// Whether it has had an answer at any time since its turn came.

@@ -28,7 +28,7 @@ fn shorten(line: Line) -> Line {
     if characters().count() <= MAX_LISTED {
         return line;
     }
-    vec![page::Run::Text(characters().take(MAX_LISTED).chain(['…']).collect())]
+    vec![page::Inline::Text(characters().take(MAX_LISTED).chain(['…']).collect())]
 }
 
 /// Returns the lesson's entry in the lesson list.
@@ -73,10 +73,10 @@ pub fn describe(action: &ActionSpec, lang: Lang, blank: &str) -> Line {
     match (&action.text, &action.kind) {
         (Some(text), _) => text.get(lang).line(&|_| blank.to_owned()),
         (None, Kind::Run(run)) => {
-            vec![page::Run::Code(run.line.fill(|_| Some(blank.to_owned())).unwrap_or_default())]
+            vec![page::Inline::Code(run.line.fill(|_| Some(blank.to_owned())).unwrap_or_default())]
         }
-        (None, Kind::Control(moves)) => moves.iter().map(|m| page::Run::Code(m.describe())).collect(),
-        (None, Kind::Step(phase)) => vec![page::Run::Code(phase.id().to_owned())],
+        (None, Kind::Control(moves)) => moves.iter().map(|m| page::Inline::Code(m.describe())).collect(),
+        (None, Kind::Step(phase)) => vec![page::Inline::Code(phase.id().to_owned())],
         (None, _) => Vec::new(),
     }
 }
@@ -244,7 +244,7 @@ impl StepRenderer<'_> {
 
     /// Returns how to repeat the last action that was met, if it is a wait or a control. Nothing else is undone by
     /// that.
-    fn replay(&self) -> Option<(page::Position, Vec<Input>)> {
+    fn replay(&self) -> Option<(page::TimelinePosition, Vec<Input>)> {
         let (action, state) =
             self.step.actions.iter().zip(&self.state.actions).rfind(|(_, state)| state.met)?;
         let play = || vec![Input::Lesson(LessonAction::Play { step: self.number })];
@@ -340,7 +340,7 @@ impl StepRenderer<'_> {
     fn reading(&self, index: usize) -> Option<Reading> {
         let (action, state) = (&self.step.actions[index], &self.state.actions[index]);
         match (&action.kind, &state.entered) {
-            (Kind::Enter, Some(value)) => Some(Reading::Known(vec![page::Run::Code(value.clone())])),
+            (Kind::Enter, Some(value)) => Some(Reading::Known(vec![page::Inline::Code(value.clone())])),
             (Kind::Enter, None) => {
                 state.missing_since.filter(|_| index >= self.step.ordered).map(|_| Reading::Unknown)
             }

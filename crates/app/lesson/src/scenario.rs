@@ -15,7 +15,7 @@ use crate::reader::{Diagnostics, Node, Rules};
 use cel::Program;
 use collect::CollectTree;
 use protocol::Config;
-use protocol::lesson::{self as page, Mark};
+use protocol::lesson::{self as page, EvidenceMark};
 use session::CommandRecord;
 use session::share_link::Run;
 
@@ -119,7 +119,7 @@ impl Scenario {
         let scope = GoalScope { session: player.engine.session(), context };
         let mut evidence = self.evidence.resolve(&scope).map_err(|reason| format!("evidence: {reason}"))?;
         evidence.view.open = self.open.clone().unwrap_or_default();
-        if let Some(Mark::Output { text, .. }) = &evidence.mark
+        if let Some(EvidenceMark::Output { text, .. }) = &evidence.mark
             && !context.commands().any(|command| String::from_utf8_lossy(&command.output).contains(text))
         {
             return Err(format!("evidence: no command prints {text:?}"));

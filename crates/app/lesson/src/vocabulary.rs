@@ -8,7 +8,7 @@ use crate::format::{Lesson, StepSpec};
 use crate::markup::Text;
 use crate::reader::{Diagnostics, Rules};
 use apimachinery::json::Json;
-use protocol::lesson::Run;
+use protocol::lesson::Inline;
 use protocol::teach::Problem;
 
 const GLOSSARY: &str = include_str!("../../../../static/glossary/en.json");
@@ -48,7 +48,7 @@ pub fn check(text: &str, earlier: &[String]) -> Vec<Problem> {
     for (path, texts) in parts(&lesson) {
         introduce(&texts, &mut unknown);
         let prose = runs(&texts).into_iter().filter_map(|run| match run {
-            Run::Text(text) => Some(words(&text)),
+            Inline::Text(text) => Some(words(&text)),
             _ => None,
         });
         let prose: Vec<String> = prose.collect();
@@ -70,14 +70,14 @@ fn parts(lesson: &Lesson) -> Vec<(String, Vec<&Text>)> {
     lesson.steps.iter().enumerate().map(step).chain(recap).collect()
 }
 
-fn runs(texts: &[&Text]) -> Vec<Run> {
+fn runs(texts: &[&Text]) -> Vec<Inline> {
     texts.iter().flat_map(|text| text.en.line(&|_| String::new())).collect()
 }
 
 /// Removes the terms that these texts mark from `unknown`.
 fn introduce(texts: &[&Text], unknown: &mut Vec<String>) {
     for run in runs(texts) {
-        if let Run::Term(marked) = run {
+        if let Inline::Term(marked) = run {
             unknown.retain(|term| *term != words(&marked));
         }
     }

@@ -22,9 +22,9 @@ use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
 use protocol::lesson::{Lang, Lesson};
 use protocol::query::guarantees::Check;
-use protocol::scenario::{Position, Turn};
+use protocol::scenario::{ScenarioPosition, Turn};
 use protocol::view::Breakpoint;
-use protocol::{Command, Config, Event, Fault, Input, Mode, RunProgress, TermId, View};
+use protocol::{Command, Config, Event, Fault, Input, Mode, RunProgress, TermId, ViewCommand};
 use sim::{Hold, Time, TraceId};
 use std::rc::Rc;
 
@@ -258,41 +258,41 @@ impl Session {
         targets.iter().try_for_each(|server| server.set_encryption(config))
     }
 
-    fn handle_view(&mut self, view: View) {
+    fn handle_view(&mut self, view: ViewCommand) {
         match view {
-            View::Subscribe { id, query } => self.subscriptions.subscribe(id, query),
-            View::Unsubscribe { id } => self.subscriptions.unsubscribe(id),
-            View::UnsubscribeAll => self.subscriptions = Subscriptions::default(),
-            View::SetDecoderInput { data } => self.decoder_input = data,
-            View::Follow(follow) => {
+            ViewCommand::Subscribe { id, query } => self.subscriptions.subscribe(id, query),
+            ViewCommand::Unsubscribe { id } => self.subscriptions.unsubscribe(id),
+            ViewCommand::UnsubscribeAll => self.subscriptions = Subscriptions::default(),
+            ViewCommand::SetDecoderInput { data } => self.decoder_input = data,
+            ViewCommand::Follow(follow) => {
                 self.stepper.follow(follow, self.world.sim());
                 self.subscriptions.invalidate();
             }
-            View::SelectApiServer(index) => {
+            ViewCommand::SelectApiServer(index) => {
                 self.selected_apiserver = index;
                 self.subscriptions.reevaluate();
             }
-            View::Breakpoints(list) => {
+            ViewCommand::Breakpoints(list) => {
                 let point = |b: &Breakpoint| {
                     let at = Hold { trace: b.trace.map(TraceId), stage: Some(b.stage), process: None };
                     sim::Breakpoint { at, verb: b.verb.clone(), resource: b.resource.clone() }
                 };
                 self.world.sim().trace().set_breakpoints(list.iter().map(point).collect());
             }
-            View::Check { request_id, text } => {
+            ViewCommand::Check { request_id, text } => {
                 let list = diagnostics::check(&text);
                 self.outbox.push(Event::Diagnostics { request_id, list });
             }
-            View::Suggest { request_id, text, at } => {
+            ViewCommand::Suggest { request_id, text, at } => {
                 let (from, list) = manifest_completion::suggest(&text, at as usize);
                 self.outbox.push(Event::Suggestions { request_id, from: from as u32, list });
             }
-            View::Complete { request_id, term, line, at } => {
+            ViewCommand::Complete { request_id, term, line, at } => {
                 let (from, list) =
                     shell_completion::complete(&self.world, self.terminals.cwd(term), &line, at as usize);
                 self.outbox.push(Event::Completions { request_id, from: from as u32, list });
             }
-            View::Draft { .. } => {} // Handled by `lesson`.
+            ViewCommand::Draft { .. } => {} // Handled by `lesson`.
         }
     }
 
@@ -363,7 +363,7 @@ impl Session {
     pub fn take_events_with(
         &mut self,
         render: &dyn Fn(&Session, Lang) -> Option<Lesson>,
-        turn: fn(&Session, &Position) -> Option<Turn>,
+        turn: fn(&Session, &ScenarioPosition) -> Option<Turn>,
     ) -> Vec<Event> {
         self.faults.report_failures(&self.world, &self.outbox);
         self.faults.read_stopped_members(&self.world);

@@ -1,6 +1,6 @@
 //! The measured samples as CSV.
 
-use protocol::sizing::{MarkKind, Measured, Resource, Sample};
+use protocol::sizing::{Measured, Resource, Sample, SizingEventKind};
 
 /// Returns the name and the value of each column.
 fn columns(measured: &Measured, sample: &Sample) -> Vec<(String, String)> {
@@ -23,7 +23,7 @@ fn columns(measured: &Measured, sample: &Sample) -> Vec<(String, String)> {
     for (name, ms) in ["p50", "p90", "p99"].into_iter().zip(latency.unwrap_or_default()) {
         add(&format!("commit_latency_{name}_ms"), &ms);
     }
-    let kinds = [MarkKind::Election, MarkKind::Compaction, MarkKind::QuotaExceeded];
+    let kinds = [SizingEventKind::Election, SizingEventKind::Compaction, SizingEventKind::QuotaExceeded];
     for (name, kind) in ["elections", "compactions", "nospace_alarms"].into_iter().zip(kinds) {
         add(name, &measured.marks.iter().filter(|m| m.kind == kind && m.seconds == sample.seconds).count());
     }

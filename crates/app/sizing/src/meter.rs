@@ -7,7 +7,9 @@ use crate::projection::{Costs, ResourceCost};
 use crate::workload::Workload;
 use cluster::World;
 use mvcc::{Bucket, KeyRange, Revision, Store};
-use protocol::sizing::{Mark, MarkKind, Measured, Resource, ResourceUsage, SAMPLE_SECONDS, Sample};
+use protocol::sizing::{
+    Measured, Resource, ResourceUsage, SAMPLE_SECONDS, Sample, SizingEvent, SizingEventKind,
+};
 use sim::Time;
 use trace::{ClusterEvent, ClusterEventKind};
 
@@ -88,7 +90,7 @@ pub struct Meter {
     /// One for each sample.
     readings: Vec<Reading>,
     samples: Vec<Sample>,
-    marks: Vec<Mark>,
+    marks: Vec<SizingEvent>,
     latencies: Histogram,
     /// The store's revision and compact revision at the last sample.
     revisions: (i64, i64),
@@ -173,11 +175,12 @@ impl Meter {
         let compacted = with_store(world, Store::compact_revision) > self.revisions.1;
         // NOSPACE is the only alarm that a run can raise.
         let alarm = world.etcd().with_backend(0, |backend| backend.bucket(Bucket::Alarm).next().is_some());
-        let exceeded = alarm == Some(true) && self.marks.iter().all(|m| m.kind != MarkKind::QuotaExceeded);
-        let kinds = std::iter::repeat_n(MarkKind::Election, elections)
-            .chain(compacted.then_some(MarkKind::Compaction))
-            .chain(exceeded.then_some(MarkKind::QuotaExceeded));
-        self.marks.extend(kinds.map(|kind| Mark { seconds, kind }));
+        let exceeded =
+            alarm == Some(true) && self.marks.iter().all(|m| m.kind != SizingEventKind::QuotaExceeded);
+        let kinds = std::iter::repeat_n(SizingEventKind::Election, elections)
+            .chain(compacted.then_some(SizingEventKind::Compaction))
+            .chain(exceeded.then_some(SizingEventKind::QuotaExceeded));
+        self.marks.extend(kinds.map(|kind| SizingEvent { seconds, kind }));
     }
 
     fn first_and_last(&self) -> (&Reading, &Reading) {

@@ -1,7 +1,7 @@
 //! Runs small clusters, and checks that each parameter has its effect and that projections come true.
 
 use protocol::sizing::{
-    MarkKind, Measured, Parameters, Phase, Plan, Report, Resource, ResourceUsage, Tier, Update,
+    Measured, Parameters, Phase, Plan, Report, Resource, ResourceUsage, SizingEventKind, Tier, Update,
 };
 use sizing::SizingRun;
 
@@ -27,7 +27,7 @@ fn usage(measured: &Measured, resource: Resource) -> ResourceUsage {
     *measured.resources.iter().find(|usage| usage.resource == resource).unwrap()
 }
 
-fn marks(measured: &Measured, kind: MarkKind) -> Vec<u32> {
+fn marks(measured: &Measured, kind: SizingEventKind) -> Vec<u32> {
     measured.marks.iter().filter(|mark| mark.kind == kind).map(|mark| mark.seconds).collect()
 }
 
@@ -118,16 +118,20 @@ fn the_projected_time_to_the_quota_comes_true() {
     let minutes = projected.seconds_to_quota as u32 / 60 + 2;
     assert!(minutes > 8, "the projection reaches well beyond the measurement");
     let measured = run(Parameters { duration_minutes: minutes, ..parameters }).measured;
-    assert_within(5.0, projected.seconds_to_quota, marks(&measured, MarkKind::QuotaExceeded)[0].into());
+    assert_within(
+        5.0,
+        projected.seconds_to_quota,
+        marks(&measured, SizingEventKind::QuotaExceeded)[0].into(),
+    );
     assert_eq!(measured.first_error.as_deref(), Some("etcdserver: mvcc: database space exceeded"));
     assert_eq!(measured.samples.last().unwrap().writes, [0.0; 6]);
-    assert!(marks(&measured, MarkKind::Compaction).is_empty());
+    assert!(marks(&measured, SizingEventKind::Compaction).is_empty());
 }
 
 #[test]
 fn compaction_stops_the_growth_at_the_projected_size() {
     let report = run(Parameters { nodes: 50, compaction_minutes: 1, duration_minutes: 6, ..tiny() });
-    assert_eq!(marks(&report.measured, MarkKind::Compaction), [120, 180, 240, 300, 360]);
+    assert_eq!(marks(&report.measured, SizingEventKind::Compaction), [120, 180, 240, 300, 360]);
     let projected = report.projected.requested;
     assert!(!projected.reaches_quota);
     assert_within(10.0, projected.steady_bytes.unwrap(), report.measured.summary.db_size_bytes);
@@ -148,7 +152,7 @@ fn a_scaled_down_run_projects_the_full_one() {
 fn reports_objects_that_exceed_the_quota() {
     let report =
         run(Parameters { custom_resources: 200, custom_resource_bytes: 100_000, quota_mib: 4, ..tiny() });
-    assert_eq!(marks(&report.measured, MarkKind::QuotaExceeded), [0]);
+    assert_eq!(marks(&report.measured, SizingEventKind::QuotaExceeded), [0]);
     let created = usage(&report.measured, Resource::Widgets).keys;
     assert!(created < 200 && report.measured.objects_not_created >= 200 - created);
     let projected = report.projected.requested;

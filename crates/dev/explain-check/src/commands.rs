@@ -5,7 +5,7 @@ use apimachinery::json::{Json, PathElem, append_path};
 use cluster::World;
 use explain::command::{self, SummaryCache};
 use i18n::{Lang, T};
-use protocol::explanation::command::{CommandExplanation, Mark, ObjectRow, RowKind, RowResult};
+use protocol::explanation::command::{CommandExplanation, CommandStatus, ObjectRow, RowKind, RowResult};
 use protocol::explanation::merge::{MergeAction, MergeRow};
 use protocol::explanation::{Change, NoWrite, Outcome};
 use sim::{ProgramRun, RunStatus, TraceId};
@@ -88,25 +88,25 @@ fn mark(run: &ProgramRun, e: &CommandExplanation) -> Verdict {
     let has_word = |word: &str| run.args.iter().any(|arg| arg == word);
     let any = |test: fn(&Outcome) -> bool| outcomes(e).any(test);
     let agrees = match (run.status.get(), e.mark) {
-        (RunStatus::Running, Mark::Running) | (RunStatus::External, _) => true,
-        (RunStatus::Exited(0), Mark::Success) => true,
-        (RunStatus::Exited(1..), Mark::Failure) => true,
-        (RunStatus::Killed | RunStatus::Exited(141), Mark::Interrupted) => true,
-        (RunStatus::Exited(_), Mark::NotModelled) => run.has_failed(),
+        (RunStatus::Running, CommandStatus::Running) | (RunStatus::External, _) => true,
+        (RunStatus::Exited(0), CommandStatus::Success) => true,
+        (RunStatus::Exited(1..), CommandStatus::Failure) => true,
+        (RunStatus::Killed | RunStatus::Exited(141), CommandStatus::Interrupted) => true,
+        (RunStatus::Exited(_), CommandStatus::NotModelled) => run.has_failed(),
         // An answer is no failure.
-        (RunStatus::Exited(1), Mark::Negative) => has_word("diff") || has_word("can-i"),
-        (RunStatus::Exited(0), Mark::Negative) => any(|outcome| {
+        (RunStatus::Exited(1), CommandStatus::Negative) => has_word("diff") || has_word("can-i"),
+        (RunStatus::Exited(0), CommandStatus::Negative) => any(|outcome| {
             matches!(
                 outcome,
                 Outcome::Stored { change: Change::Txn(false), .. } | Outcome::NotWritten(NoWrite::Txn(false))
             )
         }),
         // A timeout does not say whether the write is stored, and a restore can undo one.
-        (RunStatus::Exited(_), Mark::Unknown) => {
+        (RunStatus::Exited(_), CommandStatus::Unknown) => {
             any(|outcome| outcome.is_failure() || outcome.stored_at().is_some())
         }
         // curl exits with 0 after any response. The others report some errors of the server, and exit with 0 too.
-        (RunStatus::Exited(0), Mark::Failure) => {
+        (RunStatus::Exited(0), CommandStatus::Failure) => {
             let has_error = |note: &Note| matches!(note, Note::HttpStatus(400..));
             let reports = [
                 "cordon",
@@ -144,8 +144,11 @@ fn absences(world: &World, e: &CommandExplanation) -> Verdict {
         for request in row.requests.iter().filter(|request| request.is_absent) {
             let Some(t) = world.sim().trace().get(TraceId(request.trace)) else { continue };
             let is_expected = explain::request(world, &t).is_expected();
-            let agrees =
-                if request.is_failure { !is_expected } else { is_expected || e.mark != Mark::Success };
+            let agrees = if request.is_failure {
+                !is_expected
+            } else {
+                is_expected || e.mark != CommandStatus::Success
+            };
             ensure!(agrees, "{request:?} of a row that is {:?} is expected: {is_expected}", row.kind);
         }
     }

@@ -5,7 +5,7 @@ use crate::history::Write;
 use crate::verdict::Verdict;
 use apimachinery::json::Json;
 use inspect::object_json;
-use protocol::explanation::{Action, Change, Failure, NoWrite, Outcome, Source, Subject};
+use protocol::explanation::{ApiAction, Change, Failure, NoWrite, Outcome, Source, Subject};
 use trace::{Attribute, Stage, find};
 
 pub fn check(case: &Case) -> Verdict {
@@ -131,7 +131,7 @@ fn stored(case: &Case, change: &Change, write: &Write) -> Verdict {
     );
     let key = String::from_utf8_lossy(&row.kv.key);
     match &case.e.subject {
-        Subject::Object(Action::DeleteCollection, _) => {}
+        Subject::Object(ApiAction::DeleteCollection, _) => {}
         Subject::Object(action, object) => {
             let scope = if object.namespace.is_empty() { "" } else { "/" };
             let end = format!("{scope}{}/{}", object.namespace, object.name);
@@ -147,7 +147,7 @@ fn stored(case: &Case, change: &Change, write: &Write) -> Verdict {
                 "a {}, but a {kind:?} was stored",
                 object.kind
             );
-            ensure!(*action != Action::Create || row.kv.version == 1, "a create, but the key existed");
+            ensure!(*action != ApiAction::Create || row.kv.version == 1, "a create, but the key existed");
         }
         Subject::Etcd { key: named, .. } if *change == Change::Put => {
             ensure!(

@@ -6,7 +6,7 @@ use crate::verdict::Verdict;
 use apimachinery::json::Json;
 use inspect::object_json;
 use inspect::provenance::leaves;
-use protocol::explanation::{Effect, ResponseBody, Row, Summary, WriteKind};
+use protocol::explanation::{BucketRow, Effect, ResponseBody, Summary, WriteKind};
 use trace::Stage;
 
 pub fn check(case: &Case) -> Verdict {
@@ -21,7 +21,7 @@ pub fn check(case: &Case) -> Verdict {
 }
 
 fn consistent(case: &Case, summary: &Summary) -> Verdict {
-    let is_stored = |row: &Row| {
+    let is_stored = |row: &BucketRow| {
         let rows = case.history.writes.iter().filter(|write| write.revision == row.mod_revision);
         rows.flat_map(|write| &write.rows).any(|stored| {
             let (kv, key) = (&stored.kv, String::from_utf8_lossy(&stored.kv.key));
@@ -40,7 +40,7 @@ fn consistent(case: &Case, summary: &Summary) -> Verdict {
             ensure!(row.as_ref().is_none_or(is_stored), "the store has no {row:?}");
         }
         Summary::Range(range) if case.observed => {
-            let keys_only = |row: &&Row| row.value_bytes == 0;
+            let keys_only = |row: &&BucketRow| row.value_bytes == 0;
             let row = range.row.as_ref().filter(|row| !keys_only(row));
             ensure!(
                 row.is_none_or(|row| is_stored(row) && row.mod_revision <= range.revision),

@@ -15,7 +15,7 @@ use protocol::query::{
     CensusQuery, DeletedKeysQuery, DifferencesQuery, KeyQuery, KeysQuery, PageQuery, Source, SubscriptionId,
     ValueQuery, VersionsQuery,
 };
-use protocol::snapshot::{Chosen, Marks, Reply, Request, Step};
+use protocol::snapshot::{Chosen, ExportMarks, FileResponse, Reply, Request};
 use session::{Session, SnapshotSession};
 use std::io::Read;
 use wire::mvccpb::KeyValue;
@@ -94,8 +94,12 @@ fn to_rows(backend: &Backend) -> Vec<Vec<u8>> {
 }
 
 /// Supplies the bytes that the session wants, and returns its last step. The file is also compared with itself.
-fn finish(session: &mut SnapshotSession, file: &Bytes, mut step: Step) -> Result<Step, String> {
-    while let Step::Read { range, .. } = step {
+fn finish(
+    session: &mut SnapshotSession,
+    file: &Bytes,
+    mut step: FileResponse,
+) -> Result<FileResponse, String> {
+    while let FileResponse::Read { range, .. } = step {
         step = session.supply(file.slice(range.start as usize..range.end as usize))?;
     }
     Ok(step)
@@ -106,7 +110,9 @@ fn finish(session: &mut SnapshotSession, file: &Bytes, mut step: Step) -> Result
 fn browse(file: &Bytes, serves: bool) -> Result<(), String> {
     let mut session = SnapshotSession::default();
     let step = session.open(file.len() as u64)?;
-    let Step::Done(Reply::Opened(info)) = finish(&mut session, file, step)? else { panic!("the file opens") };
+    let FileResponse::Done(Reply::Opened(info)) = finish(&mut session, file, step)? else {
+        panic!("the file opens")
+    };
     let step = session.open_other(file.len() as u64)?;
     finish(&mut session, file, step).expect("it opens again");
     let mut send = |request| {
@@ -130,7 +136,7 @@ fn browse(file: &Bytes, serves: bool) -> Result<(), String> {
         send(query(PageQuery { member: 0, page: PageRef::Id(id) }.into()));
     }
     let list = KeysQuery { search: String::new(), first: 0, count: 4, at: None, find: None, open: None };
-    let Step::Done(Reply::Query { result, .. }) = send(query(list.into())) else {
+    let FileResponse::Done(Reply::Query { result, .. }) = send(query(list.into())) else {
         panic!("a query has a result")
     };
     let keys = result.decode::<KeysQuery>().expect("a file has a list of keys");
@@ -146,7 +152,7 @@ fn browse(file: &Bytes, serves: bool) -> Result<(), String> {
     for baseline in [Baseline::File(1), Baseline::Revision(first), Baseline::Revision(last - 1)] {
         send(query(DifferencesQuery { baseline, shows_secrets: false }.into()));
         send(Request::ExportObjects {
-            objects: Chosen::Compared(baseline, Marks::default()),
+            objects: Chosen::Compared(baseline, ExportMarks::default()),
             as_stored: true,
         });
     }
@@ -154,7 +160,7 @@ fn browse(file: &Bytes, serves: bool) -> Result<(), String> {
         let objects = Chosen::Matching { search: String::new(), at: None, deleted };
         send(Request::ExportObjects { objects, as_stored: false });
     }
-    if let Step::Copied(copy) = send(Request::Copy { revision: None, namespace: None })
+    if let FileResponse::Copied(copy) = send(Request::Copy { revision: None, namespace: None })
         && serves
     {
         Session::boot_copy(copy.into())?;

@@ -6,7 +6,7 @@ use protocol::host::Boot;
 use protocol::query::versions::Folder;
 use protocol::query::*;
 use protocol::view::Follow;
-use protocol::{Command, Config, Event, Fault, Input, Mode, Run, TermId, View};
+use protocol::{Command, Config, Event, Fault, Input, Mode, Run, TermId, ViewCommand};
 use session::Session;
 use std::collections::BTreeMap;
 
@@ -76,7 +76,7 @@ impl Page {
             self.input(Input::TermInterrupt { term: TERMINAL });
             self.run(Run::UntilIdle { limit: 1_000_000_000 }, 1000);
         }
-        self.session.handle(Command::View(View::Follow(Follow::NextCommand(TERMINAL))));
+        self.session.handle(Command::View(ViewCommand::Follow(Follow::NextCommand(TERMINAL))));
         self.input(Input::TermLine { term: TERMINAL, line: line.to_owned() });
     }
 
@@ -132,7 +132,7 @@ impl Page {
             let id = SubscriptionId(self.subscriptions.keys().next_back().map_or(0, |last| last.0 + 1));
             self.subscriptions
                 .insert(id, Subscription { query: query.clone(), result: None, is_used: false });
-            self.session.handle(Command::View(View::Subscribe { id, query }));
+            self.session.handle(Command::View(ViewCommand::Subscribe { id, query }));
             id
         });
         self.receive();
@@ -192,7 +192,7 @@ impl Page {
             database: (member, self.query(DatabaseQuery { member })),
         };
         for (id, _) in self.subscriptions.extract_if(.., |_, subscription| !subscription.is_used) {
-            self.session.handle(Command::View(View::Unsubscribe { id }));
+            self.session.handle(Command::View(ViewCommand::Unsubscribe { id }));
         }
         screens
     }

@@ -1,6 +1,6 @@
 //! Words what etcd has replied to etcdctl, and what etcdctl and etcdutl have found.
 
-use protocol::explanation::call::{Delivery, Edit, EtcdCall, Reached, Reply};
+use protocol::explanation::call::{CallStatus, Edit, EtcdCall, Reached, Reply};
 use protocol::format_size;
 use trace::{Finding, Turn};
 
@@ -31,7 +31,7 @@ pub fn has_problem(call: &EtcdCall) -> bool {
         Some(reply) => *reply == Reply::LeaseGone,
         None => call
             .deliveries()
-            .any(|(_, delivery)| !matches!(delivery, Delivery::Waiting | Delivery::Responded)),
+            .any(|(_, delivery)| !matches!(delivery, CallStatus::Waiting | CallStatus::Responded)),
     }
 }
 
@@ -40,11 +40,11 @@ fn sentence(t: T, call: &EtcdCall, names: &str) -> String {
     let object = &call.title;
     let Some(reply) = &call.reply else {
         return match call.deliveries().next().map(|(_, delivery)| delivery) {
-            Some(Delivery::Waiting) => say!(t, msg::CALL_WAITING, names),
-            Some(Delivery::NoConnection) => say!(t, msg::CALL_NO_CONNECTION, names),
-            Some(Delivery::Error(error)) => say!(t, msg::CALL_ERROR, error = first_line(error), names),
-            Some(Delivery::Responded) => say!(t, msg::CALL_RESPONDED, names),
-            Some(Delivery::NoResponse) | None => say!(t, msg::CALL_NO_RESPONSE, names),
+            Some(CallStatus::Waiting) => say!(t, msg::CALL_WAITING, names),
+            Some(CallStatus::NoConnection) => say!(t, msg::CALL_NO_CONNECTION, names),
+            Some(CallStatus::Error(error)) => say!(t, msg::CALL_ERROR, error = first_line(error), names),
+            Some(CallStatus::Responded) => say!(t, msg::CALL_RESPONDED, names),
+            Some(CallStatus::NoResponse) | None => say!(t, msg::CALL_NO_RESPONSE, names),
         };
     };
     match reply {
@@ -110,10 +110,10 @@ pub fn label(t: T, call: &EtcdCall, member: &Reached) -> String {
     let at = |n: &i64| say!(t, msg::LABEL_REVISION, n);
     match (&call.reply, member.entry, &member.delivery) {
         (Some(Reply::Health(None)), ..) => t.s(msg::CALL_LABEL_HEALTHY).into(),
-        (Some(Reply::Health(_)), _, Some(Delivery::Responded | Delivery::Error(_))) => {
+        (Some(Reply::Health(_)), _, Some(CallStatus::Responded | CallStatus::Error(_))) => {
             t.s(msg::CALL_LABEL_UNHEALTHY).into()
         }
-        (.., Some(Delivery::Error(_))) => t.s(msg::CALL_LABEL_ERROR).into(),
+        (.., Some(CallStatus::Error(_))) => t.s(msg::CALL_LABEL_ERROR).into(),
         (_, Some(n), _) if !member.has_applied => say!(t, msg::CALL_LABEL_LOGGED, n),
         (reply, Some(n), _) => match reply {
             Some(Reply::Member { edit, name, .. }) => edited(t, *edit, name),
@@ -133,9 +133,9 @@ pub fn label(t: T, call: &EtcdCall, member: &Reached) -> String {
         }
         (Some(Reply::LeaseGone), ..) => t.s(msg::CALL_LABEL_LEASE_GONE).into(),
         (Some(Reply::Snapshot(revision)), ..) => at(revision),
-        (.., Some(Delivery::Waiting)) => "…".into(),
-        (.., Some(Delivery::NoConnection)) => t.s(msg::CALL_LABEL_NO_CONNECTION).into(),
-        (.., Some(Delivery::NoResponse)) => t.s(msg::CALL_LABEL_INCOMPLETE).into(),
+        (.., Some(CallStatus::Waiting)) => "…".into(),
+        (.., Some(CallStatus::NoConnection)) => t.s(msg::CALL_LABEL_NO_CONNECTION).into(),
+        (.., Some(CallStatus::NoResponse)) => t.s(msg::CALL_LABEL_INCOMPLETE).into(),
         _ => "OK".into(),
     }
 }

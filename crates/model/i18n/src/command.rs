@@ -2,7 +2,7 @@
 
 use protocol::explanation::call::{EtcdCall, Reply};
 use protocol::explanation::command::{
-    Awaited, CommandExplanation, CommandResult, Mark, ObjectRow, RequestPattern, RowKind, RowResult,
+    Awaited, CommandExplanation, CommandResult, CommandStatus, ObjectRow, RequestPattern, RowKind, RowResult,
 };
 use protocol::explanation::{Change, Explanation, Outcome};
 use trace::{DryRun, Finding, Gap, InputFault, Negative, ObjectResult};
@@ -17,15 +17,15 @@ fn count(n: usize) -> String {
 }
 
 /// Returns the symbol of a mark, and its name for a screen reader.
-pub fn mark(mark: Mark) -> (&'static str, Msg) {
+pub fn mark(mark: CommandStatus) -> (&'static str, Msg) {
     match mark {
-        Mark::Running => ("…", msg::COMMAND_MARK_RUNNING),
-        Mark::Success => ("✓", msg::COMMAND_MARK_SUCCESS),
-        Mark::Failure => ("✕", msg::COMMAND_MARK_FAILURE),
-        Mark::Negative => ("−", msg::COMMAND_MARK_NEGATIVE),
-        Mark::Interrupted => ("■", msg::COMMAND_MARK_INTERRUPTED),
-        Mark::Unknown => ("?", msg::COMMAND_MARK_UNKNOWN),
-        Mark::NotModelled => ("○", msg::COMMAND_MARK_NOT_MODELLED),
+        CommandStatus::Running => ("…", msg::COMMAND_MARK_RUNNING),
+        CommandStatus::Success => ("✓", msg::COMMAND_MARK_SUCCESS),
+        CommandStatus::Failure => ("✕", msg::COMMAND_MARK_FAILURE),
+        CommandStatus::Negative => ("−", msg::COMMAND_MARK_NEGATIVE),
+        CommandStatus::Interrupted => ("■", msg::COMMAND_MARK_INTERRUPTED),
+        CommandStatus::Unknown => ("?", msg::COMMAND_MARK_UNKNOWN),
+        CommandStatus::NotModelled => ("○", msg::COMMAND_MARK_NOT_MODELLED),
     }
 }
 
@@ -33,7 +33,9 @@ pub fn mark(mark: Mark) -> (&'static str, Msg) {
 pub fn headline(t: T, e: &CommandExplanation) -> String {
     let program = &e.program;
     let result = match &e.result {
-        CommandResult::NoRequest if e.mark == Mark::Running => return say!(t, msg::COMMAND_RUNNING, program),
+        CommandResult::NoRequest if e.mark == CommandStatus::Running => {
+            return say!(t, msg::COMMAND_RUNNING, program);
+        }
         CommandResult::NoRequest if e.is_direct() => t.s(msg::COMMAND_NO_CALL).into(),
         CommandResult::NoRequest => say!(t, msg::COMMAND_NO_REQUEST, program),
         CommandResult::HttpStatus(code) => say!(t, msg::COMMAND_HTTP, code),
@@ -65,16 +67,16 @@ pub fn headline(t: T, e: &CommandExplanation) -> String {
             };
             t.join(&[if has_written { &result } else { "" }, &gap])
         }
-        Mark::Interrupted => t.join(&[t.s(msg::COMMAND_INTERRUPTED), &result]),
+        CommandStatus::Interrupted => t.join(&[t.s(msg::COMMAND_INTERRUPTED), &result]),
         // Its requests succeeded, so their result alone would read as a success.
-        Mark::Failure if !is_explained => {
+        CommandStatus::Failure if !is_explained => {
             let failed = match &e.error {
                 Some(error) => say!(t, msg::COMMAND_ERROR, program, error = first_line(error)),
                 None => say!(t, msg::COMMAND_FAILED, program),
             };
             t.join(&[if has_written { &result } else { "" }, &failed])
         }
-        Mark::Success if let Some(warning) = e.warnings.first() => {
+        CommandStatus::Success if let Some(warning) = e.warnings.first() => {
             t.join(&[&result, &say!(t, msg::COMMAND_WARNING, text = shorten(warning))])
         }
         _ => result,
@@ -94,7 +96,7 @@ fn one(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
             t.join(&[&result, &recreation(t, row), &others])
         }
         RowResult::Invalid(..) => say!(t, msg::COMMAND_STOPPED, program),
-        RowResult::NotSent if e.mark == Mark::Running => say!(t, msg::COMMAND_RUNNING, program),
+        RowResult::NotSent if e.mark == CommandStatus::Running => say!(t, msg::COMMAND_RUNNING, program),
         _ => say!(t, msg::COMMAND_OBJECT, object, result = result(t, e, row)),
     }
 }
@@ -123,7 +125,7 @@ fn several(t: T, e: &CommandExplanation) -> String {
             RowKind::Absent => msg::COMMAND_COUNT_ABSENT,
             RowKind::Read => msg::COMMAND_COUNT_READ,
             RowKind::Empty => msg::COMMAND_COUNT_EMPTY,
-            RowKind::Unfinished if e.mark == Mark::Running => msg::COMMAND_COUNT_PENDING,
+            RowKind::Unfinished if e.mark == CommandStatus::Running => msg::COMMAND_COUNT_PENDING,
             RowKind::Unfinished => msg::COMMAND_COUNT_UNFINISHED,
             RowKind::Other => msg::COMMAND_COUNT_OTHER,
         };
@@ -192,7 +194,7 @@ pub fn result(t: T, e: &CommandExplanation, row: &ObjectRow) -> String {
         RowResult::Reported(ObjectResult::Deleted | ObjectResult::Pruned) => msg::ROW_WOULD_DELETE,
         RowResult::Reported(ObjectResult::ConditionMet) => msg::ROW_MET,
         RowResult::Absent => msg::ROW_ABSENT,
-        RowResult::NotSent if e.mark == Mark::Running => msg::ROW_PENDING,
+        RowResult::NotSent if e.mark == CommandStatus::Running => msg::ROW_PENDING,
         RowResult::NotSent => msg::ROW_NOT_SENT,
         RowResult::Evicted => msg::ROW_EVICTED,
     };

@@ -2,7 +2,7 @@
 
 use protocol::explanation::call::EtcdCall;
 use protocol::explanation::{
-    Action, Change, Explanation, Failure, NoWrite, Outcome, Source, Subject, Summary,
+    ApiAction, Change, Explanation, Failure, NoWrite, Outcome, Source, Subject, Summary,
 };
 use trace::Phase;
 
@@ -16,12 +16,12 @@ pub fn subject(subject: &Subject) -> String {
 
 fn full_subject(subject: &Subject) -> String {
     match subject {
-        Subject::Object(Action::List | Action::Watch | Action::DeleteCollection, object)
+        Subject::Object(ApiAction::List | ApiAction::Watch | ApiAction::DeleteCollection, object)
             if object.name.is_empty() =>
         {
             object.plural.clone()
         }
-        Subject::Object(Action::Update | Action::Get | Action::Invoke, object)
+        Subject::Object(ApiAction::Update | ApiAction::Get | ApiAction::Invoke, object)
             if !object.subresource.is_empty() =>
         {
             format!("{} ({})", object.title(), object.subresource)
@@ -89,10 +89,10 @@ fn one_line(message: &str, name: &str) -> String {
 pub(crate) fn not_stored(t: T, e: &Explanation) -> &'static str {
     match (&e.subject, &e.outcome) {
         (_, Outcome::Failed(Failure::NoSpace(_) | Failure::Unhandled)) => "",
-        (Subject::Object(Action::Create, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
+        (Subject::Object(ApiAction::Create, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
             t.s(msg::OUTCOME_NOT_STORED)
         }
-        (Subject::Object(Action::Update, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
+        (Subject::Object(ApiAction::Update, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
             t.s(msg::OUTCOME_NOT_CHANGED)
         }
         _ => "",
@@ -132,7 +132,7 @@ pub fn sentence(t: T, e: &Explanation) -> String {
             NoWrite::Unchanged => t.s(msg::OUTCOME_UNCHANGED).into(),
             NoWrite::DryRun => t.s(msg::OUTCOME_DRY_RUN).into(),
             NoWrite::AlreadyTerminating
-                if matches!(e.subject, Subject::Object(Action::DeleteCollection, _)) =>
+                if matches!(e.subject, Subject::Object(ApiAction::DeleteCollection, _)) =>
             {
                 t.s(msg::OUTCOME_ALREADY_ALL).into()
             }
@@ -235,19 +235,21 @@ fn fewer_returned(t: T, e: &Explanation) -> Option<String> {
 
 fn progress(subject: &Subject) -> Msg<vars::ClientObject> {
     match subject {
-        Subject::Object(Action::Create, _) => msg::PROGRESS_CREATE,
-        Subject::Object(Action::Update, _) => msg::PROGRESS_UPDATE,
-        Subject::Object(Action::Delete | Action::DeleteCollection | Action::Evict, _) => msg::PROGRESS_DELETE,
-        Subject::Object(Action::Bind, _) => msg::PROGRESS_BIND,
-        Subject::Object(Action::Get | Action::List, _) => msg::PROGRESS_READ,
-        Subject::Object(Action::Watch, _) => msg::PROGRESS_WATCH,
+        Subject::Object(ApiAction::Create, _) => msg::PROGRESS_CREATE,
+        Subject::Object(ApiAction::Update, _) => msg::PROGRESS_UPDATE,
+        Subject::Object(ApiAction::Delete | ApiAction::DeleteCollection | ApiAction::Evict, _) => {
+            msg::PROGRESS_DELETE
+        }
+        Subject::Object(ApiAction::Bind, _) => msg::PROGRESS_BIND,
+        Subject::Object(ApiAction::Get | ApiAction::List, _) => msg::PROGRESS_READ,
+        Subject::Object(ApiAction::Watch, _) => msg::PROGRESS_WATCH,
         Subject::Etcd { command, key } if !key.is_empty() => match command.as_str() {
             "put" => msg::PROGRESS_PUT,
             "del" => msg::PROGRESS_DEL,
             "get" => msg::PROGRESS_GET,
             _ => msg::PROGRESS_WATCH,
         },
-        Subject::Object(Action::Invoke, _) | Subject::Etcd { .. } | Subject::Url(_) => msg::PROGRESS_OTHER,
+        Subject::Object(ApiAction::Invoke, _) | Subject::Etcd { .. } | Subject::Url(_) => msg::PROGRESS_OTHER,
     }
 }
 

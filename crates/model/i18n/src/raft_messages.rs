@@ -1,6 +1,6 @@
 //! Describes Raft messages in words.
 
-use protocol::query::raft::{Delivery, Meaning, Message, Refusal};
+use protocol::query::raft::{Meaning, Message, MessageStatus, Refusal};
 
 use crate::{T, duration, msg, num, say};
 
@@ -44,11 +44,11 @@ pub fn describe(t: T, m: &Message) -> String {
 /// Describes whether a message has arrived by `now`.
 pub fn delivery_text(t: T, m: &Message, now: u64) -> String {
     match m.delivery {
-        Delivery::Arrives(at) if at > now => t.s(msg::NET_IN_FLIGHT).to_string(),
-        Delivery::Arrives(at) => say!(t, msg::NET_ARRIVED, time = duration(at - m.sent)),
-        Delivery::Lost => t.s(msg::NET_LOST).to_string(),
-        Delivery::Held => t.s(msg::NET_HELD).to_string(),
-        Delivery::Dropped => t.s(msg::NET_DROPPED).to_string(),
+        MessageStatus::Arrives(at) if at > now => t.s(msg::NET_IN_FLIGHT).to_string(),
+        MessageStatus::Arrives(at) => say!(t, msg::NET_ARRIVED, time = duration(at - m.sent)),
+        MessageStatus::Lost => t.s(msg::NET_LOST).to_string(),
+        MessageStatus::Held => t.s(msg::NET_HELD).to_string(),
+        MessageStatus::Dropped => t.s(msg::NET_DROPPED).to_string(),
     }
 }
 
@@ -137,7 +137,7 @@ pub fn broadcast(t: T, copies: &[&Message]) -> String {
     let mut text = copies.last().map(|message| sentence(t, message, &all)).unwrap_or_default();
     for (some, every, to) in [
         (msg::RAFT_MSG_LOST, msg::RAFT_MSG_LOST_ALL, receivers(Message::is_lost)),
-        (msg::RAFT_MSG_HELD, msg::RAFT_MSG_HELD_ALL, receivers(|m| m.delivery == Delivery::Held)),
+        (msg::RAFT_MSG_HELD, msg::RAFT_MSG_HELD_ALL, receivers(|m| m.delivery == MessageStatus::Held)),
     ] {
         if to == all {
             text = t.join(&[&text, t.s(every)]);
@@ -175,7 +175,7 @@ mod tests {
             sent,
             term: 3,
             index: 273,
-            delivery: Delivery::Arrives(sent + 5),
+            delivery: MessageStatus::Arrives(sent + 5),
             ..Message::default()
         }
     }
@@ -194,8 +194,11 @@ mod tests {
     #[test]
     fn a_broadcast_is_one_sentence() {
         let append = |to, sent| Message { entries: 1, ..message("MsgApp", "m1", to, sent) };
-        let log =
-            [append("m4", 9), Message { delivery: Delivery::Lost, ..append("m3", 10) }, append("m2", 10)];
+        let log = [
+            append("m4", 9),
+            Message { delivery: MessageStatus::Lost, ..append("m3", 10) },
+            append("m2", 10),
+        ];
         assert_eq!(line(&log, 10).unwrap(), "Term 3: m1 sends entry 274 to m2, m3. It does not reach m3.");
         assert_eq!(line(&log[..2], 10).unwrap(), "Term 3: m1 sends entry 274 to m3. It is lost.");
     }

@@ -5,7 +5,7 @@
 //!
 //! There are three groups of commands:
 //! - [`Input`]: changes the cluster. It is logged with its event index and replayed when stepping back.
-//! - [`View`]: read-only. It must not draw random numbers or advance the event index.
+//! - [`ViewCommand`]: read-only. It must not draw random numbers or advance the event index.
 //! - [`Run`]: controls virtual time.
 //!
 //! [`Input`] and [`Config`] are saved, and are declared in [`cluster_types`]. The other types are only exchanged within
@@ -42,5 +42,5 @@ pub use query::{AnyQuery, Query, QueryResult, SubscriptionId};
 pub use run::{Mode, Run, RunProgress};
 pub use size::format_size;
 pub use upstream::{ETCD, KUBERNETES};
-pub use view::{Diagnostic, Suggestion, View};
+pub use view::{Diagnostic, Suggestion, ViewCommand};
 pub use view_kind::ViewKind;

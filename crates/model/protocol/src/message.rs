@@ -1,8 +1,8 @@
 //! What the page sends to the engine, and what it receives.
 
 use crate::{
-    Diagnostic, Input, QueryResult, Replacement, Run, SubscriptionId, Suggestion, TermId, View, backup,
-    lesson,
+    Diagnostic, Input, QueryResult, Replacement, Run, SubscriptionId, Suggestion, TermId, ViewCommand,
+    backup, lesson,
 };
 use serde::{Deserialize, Serialize};
 
@@ -12,12 +12,12 @@ pub enum Command {
     /// Changes the cluster; logged.
     Input(Input),
     /// Read-only; not logged.
-    View(View),
+    View(ViewCommand),
     /// Starts, stops or steps time; not logged.
     Run(Run),
 }
 
-/// A message from the engine to the page. A response repeats the `request_id` of its [`View`] command.
+/// A message from the engine to the page. A response repeats the `request_id` of its [`ViewCommand`] command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Event {
     /// Terminal output: standard output and standard error in the order written, with LF line endings.
@@ -34,11 +34,11 @@ pub enum Event {
     Running { term: TermId, commands: Vec<String> },
     /// The complete new result of a subscription.
     QueryResult { id: SubscriptionId, result: QueryResult },
-    /// The response to [`View::Check`], in source order.
+    /// The response to [`ViewCommand::Check`], in source order.
     Diagnostics { request_id: u32, list: Vec<Diagnostic> },
-    /// The response to [`View::Complete`]. A suggestion replaces the text from byte `from` to the cursor.
+    /// The response to [`ViewCommand::Complete`]. A suggestion replaces the text from byte `from` to the cursor.
     Completions { request_id: u32, from: u32, list: Vec<Suggestion> },
-    /// The response to [`View::Suggest`], in the same form.
+    /// The response to [`ViewCommand::Suggest`], in the same form.
     Suggestions { request_id: u32, from: u32, list: Vec<Suggestion> },
     /// A program such as `kubectl edit` opens the file `name` in the editor and waits for [`Input::Edited`].
     Edit { effect: u64, term: TermId, name: String, text: String },

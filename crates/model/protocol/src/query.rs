@@ -21,7 +21,7 @@ pub mod watch_cache;
 
 pub use crate::form::{Form, Origin};
 pub use bytes::{
-    Change, DecodeStage, DecryptHint, Encoding, Field, Layer, Mark, Part, Placement, Role, Step,
+    Change, DecodeStage, DecodeStep, DecryptHint, Encoding, Field, FieldRange, Layer, Part, Placement, Role,
     StorageSupport, StoredRow, TamperEffect, Value,
 };
 pub use cluster::{
@@ -31,7 +31,7 @@ pub use cluster_types::status::{Host, OutageCause, RaftRole, Standing};
 pub use data_source::{DataSource, Staleness, StoreCopy};
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use overview::{
-    Held, Now, Path, Request, ResponseStatus, ShownCommand, StageDetail, StageSpan, WatchEvent, Writer,
+    Held, Now, Path, ResponseStatus, ShownCommand, StageDetail, StageSpan, TracedRequest, WatchEvent, Writer,
     Written,
 };
 pub use result::{Missing, Query, QueryResult};
@@ -42,7 +42,7 @@ use serde::{Deserialize, Serialize};
 use crate::backup;
 use crate::explanation::{Comparison, changes, command, merge};
 use crate::lesson::{Lang, Lesson, MetricsTab};
-use crate::scenario::{Position, Turn};
+use crate::scenario::{ScenarioPosition, Turn};
 use crate::{RunId, SpanId, TermId, TraceId};
 
 /// Identifies a subscription. Assigned by the page.
@@ -86,7 +86,7 @@ queries! {
     /// The current activity, for the status bar.
     Now(NowQuery {}) -> Now;
     /// The latest `count` requests, newest first, excluding lease renewals; only writes if `writes` is set.
-    Requests(RequestsQuery { count: u16, writes: bool, by: ClientFilter }) -> Vec<Request>;
+    Requests(RequestsQuery { count: u16, writes: bool, by: ClientFilter }) -> Vec<TracedRequest>;
     /// A command, with at most `rows` of its objects. It is not found once it has been forgotten.
     Command(CommandQuery { run: RunId, rows: u32 }) -> command::CommandExplanation;
     /// The merge of a client-side apply, given [`command::ObjectRow::merge`]. It is not found after an eviction.
@@ -155,7 +155,7 @@ queries! {
     /// The running lesson.
     Lesson(LessonQuery { lang: Lang }) -> Lesson;
     /// The next turn of a scenario. It is not found while the scenario waits.
-    Scenario(ScenarioQuery { position: Position }) -> Turn;
+    Scenario(ScenarioQuery { position: ScenarioPosition }) -> Turn;
     /// The terms in each Raft log, and the entry of the `selected` request if it is a write of the user's, or else of
     /// their latest.
     Replication(ReplicationQuery { selected: Option<TraceId> }) -> raft::Replication;
@@ -200,7 +200,7 @@ pub enum Source {
     Request { trace: Option<TraceId>, span: Option<SpanId> },
     /// The text in the editor. Its fields are those of the document with this kind and name, or else of the first.
     Text { text: String, object: Option<(String, String)> },
-    /// The input set by [`crate::View::SetDecoderInput`].
+    /// The input set by [`crate::ViewCommand::SetDecoderInput`].
     DecoderInput {
         /// Changed by the page along with the input, so that the query is evaluated again.
         number: u32,

@@ -105,7 +105,7 @@ pub enum ScenarioId {
 
 /// How far a scenario has been played. Only the engine advances it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Position {
+pub struct ScenarioPosition {
     pub scenario: ScenarioId,
     /// The terminal that runs its commands.
     pub terminal: TermId,
@@ -121,11 +121,11 @@ pub struct Position {
     pub sent_after: Option<u64>,
 }
 
-impl Position {
+impl ScenarioPosition {
     /// Returns the start of a scenario. `server` names the API server that its commands go to.
-    pub fn start(scenario: ScenarioId, terminal: TermId, server: &str) -> Position {
+    pub fn start(scenario: ScenarioId, terminal: TermId, server: &str) -> ScenarioPosition {
         let values = vec![("server".to_owned(), server.to_owned())];
-        Position { scenario, terminal, values, step: 0, next: 0, since: None, sent_after: None }
+        ScenarioPosition { scenario, terminal, values, step: 0, next: 0, since: None, sent_after: None }
     }
 }
 
@@ -133,11 +133,11 @@ impl Position {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Turn {
     /// The position that it applies to.
-    pub from: Position,
+    pub from: ScenarioPosition,
     /// The inputs to send, in order.
     pub inputs: Vec<Input>,
     /// The position afterwards.
-    pub to: Position,
+    pub to: ScenarioPosition,
     /// The step at that position.
     pub caption: Caption,
     pub state: State,

@@ -9,7 +9,7 @@
 //! therefore goes the same way in every lecture, however long the teacher talks.
 
 use crate::Input;
-use crate::lesson::{Evidence, Line, Position, Selected, ViewSelection};
+use crate::lesson::{Evidence, Line, Selected, TimelinePosition, ViewSelection};
 use crate::scenario::ScenarioId;
 use serde::{Deserialize, Serialize};
 
@@ -57,7 +57,7 @@ pub struct Slide {
     /// The index of its step. The recap has the number of steps.
     pub step: u16,
     /// Where the cluster is.
-    pub position: Position,
+    pub position: TimelinePosition,
     /// The virtual time there, in nanoseconds.
     pub time: u64,
     /// The real time in which the press shows the cluster getting there, in milliseconds. With 0, it jumps.

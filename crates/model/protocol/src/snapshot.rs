@@ -20,7 +20,7 @@ pub enum Request {
     Export { key: Vec<u8>, revision: i64 },
     /// Writes objects as one YAML file: to be applied, or with all their fields.
     ExportObjects { objects: Chosen, as_stored: bool },
-    /// Copies the keys at a revision, by default the latest, for a cluster. It ends in [`Step::Copied`] or
+    /// Copies the keys at a revision, by default the latest, for a cluster. It ends in [`FileResponse::Copied`] or
     /// [`Reply::NotCopied`]. With a `namespace`, the objects of the others are left out.
     Copy { revision: Option<i64>, namespace: Option<String> },
 }
@@ -35,19 +35,19 @@ pub enum Chosen {
     /// either the live ones or the deleted ones.
     Matching { search: String, at: Option<i64>, deleted: bool },
     /// The marked ones of a comparison, as they were in its earlier state.
-    Compared(Baseline, Marks),
+    Compared(Baseline, ExportMarks),
 }
 
 /// Which changes of a comparison are marked for export. By default, the deletions are.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Marks {
+pub struct ExportMarks {
     /// The namespaces whose deletions are not marked by default.
     pub skipped: Vec<String>,
     /// The keys that are the exception to their default.
     pub toggled: Vec<Vec<u8>>,
 }
 
-impl Marks {
+impl ExportMarks {
     /// Reports whether an object is marked.
     pub fn includes(&self, object: &Identity, is_deleted: bool) -> bool {
         (is_deleted && !self.skipped.iter().any(|name| name == object.group()))
@@ -158,7 +158,7 @@ pub fn supports(query: &AnyQuery) -> bool {
 
 /// The engine's response to an operation on the file.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Step {
+pub enum FileResponse {
     /// The engine needs these bytes of the first file (0) or the second (1). `percent` is the progress of opening it.
     Read {
         file: u8,
@@ -170,17 +170,17 @@ pub enum Step {
     Copied(Vec<u8>),
 }
 
-impl Step {
+impl FileResponse {
     /// Encodes the step for the worker, which does not use postcard. `Read` is the byte 0, the percentage, the start
     /// and end as little-endian u64, and the file. `Done` is the byte 1 and the reply in postcard. `Copied` is the byte
     /// 2 and the copy.
     pub fn encode(self) -> Vec<u8> {
         match self {
-            Step::Read { file, range, percent } => {
+            FileResponse::Read { file, range, percent } => {
                 [&[0, percent][..], &range.start.to_le_bytes(), &range.end.to_le_bytes(), &[file]].concat()
             }
-            Step::Done(reply) => [&[1][..], &crate::encode(&reply)].concat(),
-            Step::Copied(copy) => [&[2][..], &copy].concat(),
+            FileResponse::Done(reply) => [&[1][..], &crate::encode(&reply)].concat(),
+            FileResponse::Copied(copy) => [&[2][..], &copy].concat(),
         }
     }
 }
@@ -206,7 +206,7 @@ mod tests {
                 change("b", ChangeKind::Changed(Default::default())),
             ],
         };
-        let mut marks = Marks::default();
+        let mut marks = ExportMarks::default();
         assert_eq!(marks.count(&group), [10, 10]);
         marks.toggle(b"a");
         marks.toggle(b"b");

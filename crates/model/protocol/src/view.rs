@@ -8,7 +8,7 @@ use crate::{TermId, TraceId};
 
 /// A command that does not change the cluster. The page chooses `request_id` to match the response.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum View {
+pub enum ViewCommand {
     /// Creates or replaces a subscription. Its result is sent immediately.
     Subscribe { id: SubscriptionId, query: AnyQuery },
     /// Cancels a subscription.

@@ -1,7 +1,7 @@
 //! Values for the tests of this crate.
 
 use protocol::query::{
-    Cluster, Link, Member, Path, Process, RaftRole, Request, RequestStep, StageSpan, Steps,
+    Cluster, Link, Member, Path, Process, RaftRole, RequestStep, StageSpan, Steps, TracedRequest,
 };
 use trace::{Phase, Pipeline, Stage};
 
@@ -22,7 +22,7 @@ pub fn path(steps: &[(Stage, Phase)], next: Option<(Stage, Phase)>) -> Path {
         ..StageSpan::default()
     };
     Path {
-        request: Request { trace: 7, ..Request::default() },
+        request: TracedRequest { trace: 7, ..TracedRequest::default() },
         spans: passed.iter().map(span).collect(),
         steps: Steps { pipeline: Pipeline::Read, passed, next, finished: next.is_none(), ..Steps::default() },
         ..Path::default()

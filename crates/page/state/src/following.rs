@@ -15,7 +15,7 @@
 
 pub mod command;
 
-use protocol::query::{Request, ShownCommand};
+use protocol::query::{ShownCommand, TracedRequest};
 use protocol::{RunId, TraceId, ViewKind};
 use trace::{Phase, Pipeline, Stage};
 
@@ -227,8 +227,13 @@ pub enum ServerRequest {
 }
 
 /// Decides what to show if the API server whose process is `name` is selected. `user_requests` are newest first.
-pub fn for_server(session: &Session, view: &View, user_requests: &[Request], name: &str) -> ServerRequest {
-    let received = |request: &Request| request.server.as_deref() == Some(name);
+pub fn for_server(
+    session: &Session,
+    view: &View,
+    user_requests: &[TracedRequest],
+    name: &str,
+) -> ServerRequest {
+    let received = |request: &TracedRequest| request.server.as_deref() == Some(name);
     if !view.shows_request() || received(&session.path.request) {
         return ServerRequest::Keep;
     }

@@ -201,7 +201,7 @@ impl Page {
         self.effects.push(Effect::Post(request));
     }
 
-    fn send(&mut self, command: protocol::View) {
+    fn send(&mut self, command: protocol::ViewCommand) {
         self.effects.push(Effect::Send(Command::View(command)));
     }
 
@@ -216,7 +216,7 @@ impl Page {
 
     fn unfollow(&mut self) {
         self.change_session(SessionAction::Follow(None));
-        self.send(protocol::View::Follow(Follow::Nothing));
+        self.send(protocol::ViewCommand::Follow(Follow::Nothing));
     }
 }
 

@@ -1,7 +1,7 @@
 //! The example or Raft scenario that is playing. The engine decides its moves; see [`protocol::scenario`].
 
 use i18n::{Lang, Msg, T, msg, say};
-use protocol::scenario::{Caption, Example, Position, RaftScenario, ScenarioId, State, Translated};
+use protocol::scenario::{Caption, Example, RaftScenario, ScenarioId, ScenarioPosition, State, Translated};
 
 /// Speeds of virtual time, in thousandths.
 const SLOW: u32 = 100;
@@ -13,7 +13,7 @@ pub struct Moment {
     /// That event.
     pub event: u64,
     /// Where the scenario is.
-    pub position: Position,
+    pub position: ScenarioPosition,
     /// Its step. It is empty until the engine's first turn.
     pub caption: Caption,
     /// Whether it is running.
@@ -35,7 +35,7 @@ pub struct Playing {
 #[derive(Clone)]
 pub enum ScenarioAction {
     /// Replaces any scenario with this one. It begins once the cluster is in the present.
-    Start(Position),
+    Start(ScenarioPosition),
     /// Goes on after a pause, whether the scenario's or the user's.
     Resume,
     /// Leaves the scenario. Its faults remain.

@@ -6,7 +6,7 @@ mod worker;
 use std::rc::Rc;
 
 use i18n::{Msg, msg};
-use predict::network::{Network};
+use predict::network::Network;
 use protocol::explanation::command::CommandExplanation;
 use protocol::lesson::{Evidence, Lesson};
 use protocol::query::raft::{Messages, Replication};
@@ -21,7 +21,7 @@ use crate::components::notice::{Notices, Topic};
 use crate::learn::Guidance;
 use crate::learn::course::{Course, CourseAction};
 use crate::ptr::Ptr;
-use crate::session::terminals::{Terminals};
+use crate::session::terminals::Terminals;
 use crate::teach::Teach;
 use crate::teach::slides::{Show, SlideAction, Slides};
 

@@ -1,6 +1,6 @@
 //! Renders the inline markup of lesson text.
 
-use protocol::lesson::{Line, Run};
+use protocol::lesson::{Inline, Line};
 use yew::prelude::*;
 
 use crate::components::glossary::Glossary;
@@ -44,13 +44,15 @@ pub fn control(control: &Control) -> Html {
 
 /// Renders a line. A term links to the glossary or has its part's color. Values from the cluster are bold.
 pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
-    let run = |run: &Run| match run {
-        Run::Text(text) => html! { { text } },
-        Run::Code(text) => html! { <code lang="en">{ words(text) }</code> },
-        Run::Command(text) => html! { <code lang="en" class="command own-line">{ words(text) }</code> },
-        Run::Value(text) => html! { <b class="filled">{ text }</b> },
-        Run::Term(text) if part_class(text).is_some() => html! { <b class={part_class(text)}>{ text }</b> },
-        Run::Term(text) => {
+    let run = |run: &Inline| match run {
+        Inline::Text(text) => html! { { text } },
+        Inline::Code(text) => html! { <code lang="en">{ words(text) }</code> },
+        Inline::Command(text) => html! { <code lang="en" class="command own-line">{ words(text) }</code> },
+        Inline::Value(text) => html! { <b class="filled">{ text }</b> },
+        Inline::Term(text) if part_class(text).is_some() => {
+            html! { <b class={part_class(text)}>{ text }</b> }
+        }
+        Inline::Term(text) => {
             match [text, &text.to_lowercase()].iter().find_map(|t| next_term(t, &glossary.0, &[])) {
                 Some((.., at)) => {
                     let term = &glossary.0[at];
@@ -67,14 +69,14 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
     };
     // A term is a button, after which a line could break before punctuation.
     let punctuation = |index: usize| match (line.get(index.wrapping_sub(1)), line.get(index)) {
-        (Some(Run::Term(_)), Some(Run::Text(text))) => {
+        (Some(Inline::Term(_)), Some(Inline::Text(text))) => {
             text.split_at(text.find(|c| !",.:;)、。".contains(c)).unwrap_or(text.len()))
         }
         _ => ("", ""),
     };
     html! {
         for (index, each) in line.iter().enumerate() {
-            if let Run::Term(_) = each {
+            if let Inline::Term(_) = each {
                 <span class="nowrap">{ run(each) }{ punctuation(index + 1).0 }</span>
             } else if !punctuation(index).0.is_empty() {
                 { punctuation(index).1 }
@@ -87,5 +89,5 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
 
 /// Returns a line without its formatting.
 pub fn plain(line: &Line) -> String {
-    line.iter().map(Run::text).collect()
+    line.iter().map(Inline::text).collect()
 }

@@ -4,7 +4,7 @@ use i18n::headline::{Headline, Tone};
 use i18n::{T, backup, msg, num, say};
 use protocol::backup::{Change, ChangeGroup, ChangeKind, Differences};
 use protocol::query::DifferencesQuery;
-use protocol::snapshot::{Chosen, Marks};
+use protocol::snapshot::{Chosen, ExportMarks};
 use yew::prelude::*;
 
 use super::export;
@@ -118,7 +118,7 @@ fn mark(
     props: &GroupProps,
     name: &str,
     checked: bool,
-    change: impl Fn(&mut Marks, &ChangeGroup) + 'static,
+    change: impl Fn(&mut ExportMarks, &ChangeGroup) + 'static,
 ) -> Html {
     let (ui, marks) = (props.ui.clone(), props.comparison.marks.clone());
     let (label, differences, index) =
@@ -155,7 +155,7 @@ fn group(props: &GroupProps) -> Html {
             <tr class="group">
                 <td>
                     if deleted > 0 {
-                        { mark(props, &title, props.comparison.marks.count(group)[0] == deleted, Marks::toggle_group) }
+                        { mark(props, &title, props.comparison.marks.count(group)[0] == deleted, ExportMarks::toggle_group) }
                     }
                 </td>
                 <th scope="rowgroup">{ &title }</th>

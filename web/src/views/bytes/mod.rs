@@ -13,7 +13,7 @@ use std::rc::Rc;
 use i18n::headline::{self, Headline, Tone};
 use i18n::{T, key_text, msg, num, say};
 use protocol::lesson::BytesTab;
-use protocol::query::{Cluster, DecodeStage, DecryptHint, Form, Key, KeyQuery, Path, Step, Value};
+use protocol::query::{Cluster, DecodeStage, DecodeStep, DecryptHint, Form, Key, KeyQuery, Path, Value};
 use protocol::{SpanId, ViewKind};
 use yew::prelude::*;
 
@@ -327,7 +327,7 @@ fn tombstone_link(props: &Props, key: &Key) -> Option<Html> {
 
 /// Renders the result of each decoding stage, and the error of the one that failed.
 fn steps(t: T, value: &Value) -> Html {
-    let one = |s: &Step| {
+    let one = |s: &DecodeStep| {
         let (id, name) = match s.stage {
             DecodeStage::Input => ("input", t.s(msg::STEP_INPUT)),
             DecodeStage::Transformer => ("transformer", t.s(msg::STEP_TRANSFORMER)),

@@ -3,7 +3,7 @@
 use i18n::{command, msg, num, say};
 use protocol::TraceId;
 use protocol::explanation::command::{
-    CommandExplanation, CommandResult, Mark, ObjectRow, RowKind, RowResult, SentRequest,
+    CommandExplanation, CommandResult, CommandStatus, ObjectRow, RowKind, RowResult, SentRequest,
 };
 use protocol::query::{CommandQuery, MergeQuery};
 use trace::{FileLine, Phase};
@@ -63,7 +63,7 @@ pub fn client_panel(props: &Props) -> Html {
     };
     html! {
         <section
-            class={classes!("detail-panel", (e.mark == Mark::Failure).then_some("failed"))}
+            class={classes!("detail-panel", (e.mark == CommandStatus::Failure).then_some("failed"))}
             aria-labelledby="panel-title"
             data-screen={Phase::Client.id()}
         >

@@ -18,7 +18,7 @@ mod summary;
 mod token;
 
 use i18n::{msg, say};
-use protocol::explanation::command::{CommandExplanation, Mark};
+use protocol::explanation::command::{CommandExplanation, CommandStatus};
 use protocol::query::raft::HoldRule;
 use protocol::query::{Cluster, Held, Path};
 use yew::prelude::*;
@@ -119,7 +119,9 @@ pub fn overview(props: &Props) -> Html {
         .any(|(_, prefix)| matches!(trace::provider_and_key(prefix), Some(("kms", _))));
     let diagram = match &scene.command {
         Some(command)
-            if command.mark != Mark::Running && command.selection.is_none() && cursor.step.is_none() =>
+            if command.mark != CommandStatus::Running
+                && command.selection.is_none()
+                && cursor.step.is_none() =>
         {
             Diagram::without_request(command, &scene.cluster, kms)
         }
@@ -169,7 +171,7 @@ pub fn overview(props: &Props) -> Html {
     let step =
         cursor.step.filter(|_| cursor.screen != Screen::Client).map(|step| scene.path.steps.passed[step]);
     let switch = show_panel.setter();
-    let gap = scene.command.as_ref().filter(|e| e.mark == Mark::NotModelled).map(|_| "not-modelled");
+    let gap = scene.command.as_ref().filter(|e| e.mark == CommandStatus::NotModelled).map(|_| "not-modelled");
     html! {
         <div
             class={classes!("overview", vertical.then_some("vertical"), compact.then_some("compact"), gap)}

@@ -1,7 +1,7 @@
 //! Draws a [`Reach`]: the program between its file and the members that it has called.
 
 use i18n::msg;
-use protocol::explanation::call::Delivery;
+use protocol::explanation::call::CallStatus;
 use yew::prelude::*;
 
 use super::Scene;
@@ -53,8 +53,8 @@ fn file(file: &File, picture: Icon) -> Html {
 
 fn row(scene: &Scene, row: &Row, index: usize) -> Html {
     let style = format!("grid-row:{}", index + 2);
-    let line = |(method, delivery): &(String, Delivery)| {
-        let is_broken = matches!(delivery, Delivery::NoConnection | Delivery::NoResponse);
+    let line = |(method, delivery): &(String, CallStatus)| {
+        let is_broken = matches!(delivery, CallStatus::NoConnection | CallStatus::NoResponse);
         html! {
             <span
                 class={classes!("reach-line", is_broken.then_some("broken"), row.is_download.then_some("back"))}

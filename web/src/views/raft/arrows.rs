@@ -2,7 +2,7 @@
 
 use i18n::raft_messages::{broadcast, label};
 use i18n::{msg, say};
-use protocol::query::raft::{Delivery, Exchange, Meaning, Message};
+use protocol::query::raft::{Exchange, Meaning, Message, MessageStatus};
 use yew::prelude::*;
 
 use super::Props;
@@ -73,13 +73,13 @@ fn cross((x, y): Point) -> String {
 }
 
 fn arrow(props: &Props, layout: &Layout, message: &Message) -> Option<Html> {
-    let points = layout.route(message, !matches!(message.delivery, Delivery::Arrives(_)))?;
+    let points = layout.route(message, !matches!(message.delivery, MessageStatus::Arrives(_)))?;
     let end = *points.last()?;
     let (state, mark) = match message.delivery {
-        Delivery::Arrives(_) if message.has_arrived(props.messages.now) => ("arrived", head(end, 6.0)),
-        Delivery::Arrives(_) => ("in-flight", head(end, 6.0)),
-        Delivery::Held => ("held", format!("M{} {}m2-5v10m4 0v-10", end.0, end.1)),
-        Delivery::Lost | Delivery::Dropped => ("lost", cross(end)),
+        MessageStatus::Arrives(_) if message.has_arrived(props.messages.now) => ("arrived", head(end, 6.0)),
+        MessageStatus::Arrives(_) => ("in-flight", head(end, 6.0)),
+        MessageStatus::Held => ("held", format!("M{} {}m2-5v10m4 0v-10", end.0, end.1)),
+        MessageStatus::Lost | MessageStatus::Dropped => ("lost", cross(end)),
     };
     Some(html! {
         <g class={classes!("raft-arrow", state, is_refusal(message).then_some("refusal"))}>

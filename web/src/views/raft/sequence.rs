@@ -3,7 +3,7 @@
 
 use i18n::raft_messages::{delivery_text, describe, label};
 use i18n::{msg, say};
-use protocol::query::raft::{Delivery, Meaning};
+use protocol::query::raft::{Meaning, MessageStatus};
 use yew::prelude::*;
 
 use super::Props;
@@ -100,10 +100,10 @@ fn drawing(props: &Props, width: f64, on: Option<u64>) -> Html {
             let mut waits = short(from, lane(&msg.to), step);
             waits.0 = waits.0.min(width - 8.0);
             let (class, mark, to) = match msg.delivery {
-                Delivery::Arrives(at) if at <= m.now => ("raft-message", "", (x(at), lane(&msg.to))),
-                Delivery::Arrives(_) => ("raft-message fly", "›", waits),
-                Delivery::Held => ("raft-message held", "‖", waits),
-                Delivery::Lost | Delivery::Dropped => ("raft-message lost", "✕", waits),
+                MessageStatus::Arrives(at) if at <= m.now => ("raft-message", "", (x(at), lane(&msg.to))),
+                MessageStatus::Arrives(_) => ("raft-message fly", "›", waits),
+                MessageStatus::Held => ("raft-message held", "‖", waits),
+                MessageStatus::Lost | MessageStatus::Dropped => ("raft-message lost", "✕", waits),
             };
             let plain = matches!(
                 msg.meaning(),

@@ -2,7 +2,7 @@
 
 use i18n::sizing::period;
 use i18n::{Msg, T, msg, num, say, size, vars};
-use protocol::sizing::{MEMORY_LIMIT, MarkKind, Measured, Plan};
+use protocol::sizing::{MEMORY_LIMIT, Measured, Plan, SizingEventKind};
 use yew::prelude::*;
 
 use super::{figures, switch};
@@ -55,7 +55,7 @@ fn notes(ui: &Ui, run: &SizingRun) -> impl Iterator<Item = (&'static str, Html)>
 
 /// Reports the requests that failed, because the figures then describe less load than was requested.
 fn failures(t: T, measured: &Measured) -> Option<Html> {
-    let alarm = measured.marks.iter().find(|mark| mark.kind == MarkKind::QuotaExceeded);
+    let alarm = measured.marks.iter().find(|mark| mark.kind == SizingEventKind::QuotaExceeded);
     let count = |key: Msg<vars::N>, n: u32| (n > 0).then(|| say!(t, key, n = num(n)));
     let sentences = [
         alarm.map(|mark| match mark.seconds {

@@ -1,7 +1,7 @@
 //! The contents of the selected page.
 
 use protocol::ViewKind;
-use protocol::query::storage::{Page, PageRef, PageUse, Row, RowState};
+use protocol::query::storage::{Page, PageRef, PageUse, RevisionRow, RowState};
 use yew::prelude::*;
 
 use super::listing::open_key;
@@ -36,7 +36,7 @@ pub fn page(ui: &Ui, selected: &PageRef, page: &QueryState<Ptr<Page>>) -> (Html,
     };
     let fact = |name: Msg, value: Html| html! { <div><dt>{ t.s(name) }</dt><dd>{ value }</dd></div> };
     let capacity = u64::from(page.page_size) * (1 + u64::from(page.overflow));
-    let is_selected = |row: &Row| match selected {
+    let is_selected = |row: &RevisionRow| match selected {
         PageRef::Row { key, revision } => {
             *key == row.key && revision.map_or(row.state == RowState::Current, |r| r == row.revision)
         }
@@ -80,7 +80,7 @@ pub fn page(ui: &Ui, selected: &PageRef, page: &QueryState<Ptr<Page>>) -> (Html,
     (title(t, page).into(), body)
 }
 
-fn row(ui: &Ui, row: &Row, selected: bool) -> Html {
+fn row(ui: &Ui, row: &RevisionRow, selected: bool) -> Html {
     let t = ui.t;
     let revision = num(row.revision.unsigned_abs());
     let (class, state) = match row.state {

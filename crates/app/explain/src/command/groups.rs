@@ -5,7 +5,7 @@ use cluster::World;
 use indexmap::IndexMap;
 use protocol::explanation::call::EtcdCall;
 use protocol::explanation::command::SentRequest;
-use protocol::explanation::{Action, Failure, Object, Outcome, Subject};
+use protocol::explanation::{ApiAction, Failure, Object, Outcome, Subject};
 use sim::{ProgramRun, RunStatus};
 use std::rc::Rc;
 use trace::{FileLine, InputFault, Modifies, Note, ObjectRef, ObjectResult, Request};
@@ -68,7 +68,7 @@ impl Sent {
     }
 
     pub fn describe(&self, is_failure: bool) -> SentRequest {
-        let watches = matches!(self.subject(), Some(Subject::Object(Action::Watch, _)));
+        let watches = matches!(self.subject(), Some(Subject::Object(ApiAction::Watch, _)));
         let (verb, target) = match self.call() {
             Some(call) => (&*call.method, if call.title == call.method { "" } else { &call.title }),
             None => (if watches { "WATCH" } else { self.request.verb() }, self.request.target()),

@@ -19,7 +19,8 @@ use cluster::World;
 use protocol::explanation::Outcome;
 use protocol::explanation::call::EtcdCall;
 use protocol::explanation::command::{
-    Awaited, CommandExplanation, CommandLine, CommandResult, Mark, RequestPattern, RowKind, RowResult,
+    Awaited, CommandExplanation, CommandLine, CommandResult, CommandStatus, RequestPattern, RowKind,
+    RowResult,
 };
 use protocol::{RunId, TraceId};
 use row::Row;
@@ -125,12 +126,12 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &SummaryCac
     e.mark = mark(run, &rows, matches!(answer, Some(CommandResult::Negative(_))));
     // A gap makes at most one row fail, so any further one has failed as it would upstream.
     let failed = rows.iter().filter(|row| row.kind == RowKind::Failed).count();
-    if let Some(gap) = gaps.first().filter(|_| e.mark == Mark::Failure && failed <= gaps.len()) {
-        (e.mark, e.gap, e.error) = (Mark::NotModelled, Some(Gap::clone(gap)), None);
+    if let Some(gap) = gaps.first().filter(|_| e.mark == CommandStatus::Failure && failed <= gaps.len()) {
+        (e.mark, e.gap, e.error) = (CommandStatus::NotModelled, Some(Gap::clone(gap)), None);
     }
     e.error.take_if(|_| rows.iter().any(|row| matches!(row.kind, RowKind::Failed | RowKind::Unknown)));
     e.pattern = request_pattern::of(&e, &subjects(&rows), category, only_prepares);
-    let awaited = awaited(&rows).filter(|_| e.mark == Mark::Running && answer.is_none());
+    let awaited = awaited(&rows).filter(|_| e.mark == CommandStatus::Running && answer.is_none());
     e.calls = drawn_calls(&subjects(&rows), e.selection);
 
     since::add(world, &mut rows);
@@ -147,7 +148,9 @@ pub fn explain(world: &World, run: &ProgramRun, limit: usize, cache: &SummaryCac
         (_, Some(result), _) => result,
         ([], _, Some(code)) => CommandResult::HttpStatus(code),
         ([], ..) => CommandResult::NoRequest,
-        (all, ..) if only_prepares && e.count(RowKind::Empty) == all.len() && e.mark == Mark::Success => {
+        (all, ..)
+            if only_prepares && e.count(RowKind::Empty) == all.len() && e.mark == CommandStatus::Success =>
+        {
             CommandResult::NoMatch
         }
         ([one], ..) => CommandResult::One(one.describe(world).into()),
@@ -195,7 +198,7 @@ fn selection(rows: &[&Row]) -> Option<TraceId> {
         .or_else(|| first(&|_| true))
 }
 
-fn mark(run: &ProgramRun, rows: &[Row], is_negative: bool) -> Mark {
+fn mark(run: &ProgramRun, rows: &[Row], is_negative: bool) -> CommandStatus {
     let has = |kind| rows.iter().any(|row| row.kind == kind);
     let any_outcome = |test: fn(&Outcome) -> bool| rows.iter().filter_map(Row::outcome).any(test);
     let is_txn = |row: &Row| row.main().is_some_and(|main| main.request.verb().eq_ignore_ascii_case("txn"));
@@ -203,23 +206,23 @@ fn mark(run: &ProgramRun, rows: &[Row], is_negative: bool) -> Mark {
     let is_discarded = any_outcome(|outcome| matches!(outcome, Outcome::Discarded { .. }));
     let took_failure_branch = rows.iter().any(is_txn) && any_outcome(Outcome::took_failure_branch);
     match run.status.get() {
-        RunStatus::Running => return Mark::Running,
-        RunStatus::External if is_waiting => return Mark::Running,
-        RunStatus::Killed | RunStatus::Exited(BROKEN_PIPE) => return Mark::Interrupted,
+        RunStatus::Running => return CommandStatus::Running,
+        RunStatus::External if is_waiting => return CommandStatus::Running,
+        RunStatus::Killed | RunStatus::Exited(BROKEN_PIPE) => return CommandStatus::Interrupted,
         RunStatus::External | RunStatus::Exited(_) => {}
     }
     if is_negative {
-        Mark::Negative
+        CommandStatus::Negative
     } else if has(RowKind::Failed) || is_discarded {
-        Mark::Failure
+        CommandStatus::Failure
     } else if has(RowKind::Unknown) {
-        Mark::Unknown
+        CommandStatus::Unknown
     } else if run.has_failed() {
-        Mark::Failure
+        CommandStatus::Failure
     } else if took_failure_branch {
-        Mark::Negative
+        CommandStatus::Negative
     } else {
-        Mark::Success
+        CommandStatus::Success
     }
 }
 

@@ -1,7 +1,7 @@
 //! Decides how a command went about its work.
 
 use super::row::Row;
-use protocol::explanation::command::{CommandExplanation, Mark, RequestPattern, RowKind};
+use protocol::explanation::command::{CommandExplanation, CommandStatus, RequestPattern, RowKind};
 
 /// Returns the pattern, given the rest of `e`. `rows` are those that it is about, as its requests left them.
 ///
@@ -24,8 +24,8 @@ pub(super) fn of(
     let all = |kind| rows.iter().all(|row| row.kind == kind);
     let is_single = rows.len() == 1;
     let has_write = rows.iter().any(|row| row.requests().iter().any(|sent| sent.is_write));
-    let failed_before_writing = e.mark == Mark::Failure && !has_write;
-    let succeeded_without_writing = e.mark == Mark::Success && !has_write;
+    let failed_before_writing = e.mark == CommandStatus::Failure && !has_write;
+    let succeeded_without_writing = e.mark == CommandStatus::Success && !has_write;
     let conflicts = first.requests().iter().filter(|sent| sent.is_outdated()).count();
     let pages = first.pages().count();
 
@@ -61,7 +61,7 @@ fn without_rows(e: &CommandExplanation) -> RequestPattern {
     if e.program == "curl" {
         // It can have called etcd, or another server that does not trace HTTP.
         RequestPattern::Untraced
-    } else if e.mark == Mark::Running {
+    } else if e.mark == CommandStatus::Running {
         RequestPattern::NothingYet
     } else if e.requests > 0 {
         RequestPattern::Discovery

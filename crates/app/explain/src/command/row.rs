@@ -4,7 +4,7 @@ use super::groups::{Group, Sent};
 use cluster::World;
 use protocol::explanation::call::{EtcdCall, Reply};
 use protocol::explanation::command::{ObjectRow, RowKind, RowResult, Since};
-use protocol::explanation::{Action, Change, Explanation, Failure, NoWrite, Object, Outcome, Subject};
+use protocol::explanation::{ApiAction, Change, Explanation, Failure, NoWrite, Object, Outcome, Subject};
 use sim::{ProgramRun, RunStatus};
 use trace::{DryRun, InputFault, ObjectResult, Phase};
 
@@ -215,7 +215,10 @@ impl Row {
             (
                 _,
                 Some(object),
-                Some(Subject::Object(Action::List | Action::Watch | Action::DeleteCollection, named)),
+                Some(Subject::Object(
+                    ApiAction::List | ApiAction::Watch | ApiAction::DeleteCollection,
+                    named,
+                )),
             ) if object.name.is_empty() => named.plural.clone(),
             (_, Some(object), _) => {
                 let (kind, namespace, name) =
@@ -261,7 +264,7 @@ impl Row {
             Outcome::Stored { change: Change::Updated(_), .. } => Some(Phase::Admission),
             // It has removed the last finalizer.
             Outcome::Stored { change: Change::Deleted, .. }
-                if matches!(e.subject, Subject::Object(Action::Update, _)) =>
+                if matches!(e.subject, Subject::Object(ApiAction::Update, _)) =>
             {
                 Some(Phase::Admission)
             }

@@ -9,7 +9,7 @@ use apimachinery::json::Json;
 use bytes::Bytes;
 use inspect::provenance::{LAST_APPLIED, leaves};
 use protocol::explanation::{
-    Action, Actor, AdmissionStep, AdmissionSummary, Failure, FieldError, Verdict, WriteKind,
+    Actor, AdmissionStep, AdmissionSummary, ApiAction, Failure, FieldError, Verdict, WriteKind,
 };
 use sim::SpanRecord;
 use std::collections::BTreeSet;
@@ -80,10 +80,12 @@ pub(crate) fn kind(walk: &Walk) -> WriteKind {
             WriteKind::MarkForDeletion { finalizers: all, in_spec, grace_seconds: grace_seconds.unwrap_or(0) }
         }
         (Some(_), ..) => WriteKind::Update,
-        (_, Some(StrategyStep::Create { .. }), _) | (.., Some(Action::Create)) => WriteKind::Create,
-        (.., Some(Action::Update | Action::Bind)) => WriteKind::Update,
+        (_, Some(StrategyStep::Create { .. }), _) | (.., Some(ApiAction::Create)) => WriteKind::Create,
+        (.., Some(ApiAction::Update | ApiAction::Bind)) => WriteKind::Update,
         // While a live request is paused here, its storage stage has begun but has recorded nothing.
-        (.., Some(Action::Delete | Action::DeleteCollection | Action::Evict)) if !walk.steps.finished => {
+        (.., Some(ApiAction::Delete | ApiAction::DeleteCollection | ApiAction::Evict))
+            if !walk.steps.finished =>
+        {
             WriteKind::Delete
         }
         _ => WriteKind::Nothing,

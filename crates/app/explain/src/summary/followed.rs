@@ -9,7 +9,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use inspect::followed::field;
 use inspect::provenance::{Provenance, leaves};
-use protocol::explanation::{Action, WriteKind};
+use protocol::explanation::{ApiAction, WriteKind};
 use trace::{Phase, Stage};
 
 /// Returns the path of the followed field, which is the same for every attempt.
@@ -20,14 +20,14 @@ pub(crate) fn path<'a>(walk: &'a Walk) -> Option<&'a str> {
 /// Chooses a field of the object that the request writes or reads, as far as it has run.
 fn choose(walk: &Walk) -> Option<String> {
     match subject::action(info(walk.t)?)? {
-        Action::Get | Action::List => {
+        ApiAction::Get | ApiAction::List => {
             let stages = [(Phase::Decode, Stage::Deserialize), (Phase::Cache, Stage::CacheRead)];
             let read = stages.into_iter().find_map(|(phase, stage)| walk.last(phase, stage)?.output());
             let decrypted = || walk.last(Phase::Decrypt, Stage::Decrypt)?.output();
             let object = inspect::object_json(read.or_else(decrypted)?).ok()??;
             field(&object, None, &Provenance::of_object(&object))
         }
-        Action::Create | Action::Update | Action::Bind if kind(walk) != WriteKind::Delete => {
+        ApiAction::Create | ApiAction::Update | ApiAction::Bind if kind(walk) != WriteKind::Delete => {
             // This object no longer has the fields that the server has dropped.
             let Some(new) = result(walk) else { return sent(walk) };
             let old = current(walk);

@@ -9,7 +9,7 @@ use apimachinery::codec;
 use apimachinery::json::Json;
 use apimachinery::types::metav1::ObjectMeta;
 use inspect::etcd_message;
-use protocol::explanation::{Action, Body, KeySummary, RequestSummary, RpcSummary};
+use protocol::explanation::{ApiAction, Body, KeySummary, RequestSummary, RpcSummary};
 use protocol::query::Form;
 use sim::{SpanRecord, TraceRecord};
 use trace::{Attribute, Phase, Stage, find};
@@ -47,7 +47,7 @@ pub(super) fn request_object(t: &TraceRecord) -> Option<Json> {
 }
 
 fn generate_name(t: &TraceRecord) -> Option<String> {
-    info(t).filter(|info| subject::action(info) == Some(Action::Create))?;
+    info(t).filter(|info| subject::action(info) == Some(ApiAction::Create))?;
     let meta = ObjectMeta::from_json(request_object(t)?.get("metadata")?).ok()?;
     (meta.name().is_empty() && !meta.generate_name().is_empty()).then(|| meta.generate_name().to_owned())
 }

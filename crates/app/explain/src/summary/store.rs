@@ -3,7 +3,7 @@
 use crate::walk::Walk;
 use bytes::Bytes;
 use inspect::etcd_message::text;
-use protocol::explanation::{Effect, Row, StoreSummary, Transaction};
+use protocol::explanation::{BucketRow, Effect, StoreSummary, Transaction};
 use trace::{Attribute, MvccResult, Phase, Stage, StorageOp, find};
 use wire::Message;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
@@ -15,9 +15,9 @@ use wire::mvccpb::KeyValue;
 const MAX_PARTS: usize = 2;
 
 /// Decodes a row of the key bucket.
-pub(super) fn row(bytes: Option<&Bytes>) -> Option<Row> {
+pub(super) fn row(bytes: Option<&Bytes>) -> Option<BucketRow> {
     let kv = KeyValue::decode(bytes.filter(|bytes| !bytes.is_empty())?.clone()).ok()?;
-    Some(Row {
+    Some(BucketRow {
         key: String::from_utf8_lossy(&kv.key).into_owned(),
         create_revision: kv.create_revision,
         mod_revision: kv.mod_revision,
@@ -52,7 +52,7 @@ pub(super) fn of(walk: &Walk) -> Option<StoreSummary> {
     };
     let compacted = request.compaction.as_ref().map(|compaction| Effect::Compacted(compaction.revision));
     // A tombstone stores only its key.
-    let row = row(span.output()).map(|row| Row { mod_revision: revision, ..row });
+    let row = row(span.output()).map(|row| BucketRow { mod_revision: revision, ..row });
     Some(StoreSummary {
         history: row.as_ref().map(|row| history(row, expected.filter(|n| *n > 0))).unwrap_or_default(),
         attempts: super::update::attempts(walk),
@@ -68,7 +68,7 @@ pub(super) fn of(walk: &Walk) -> Option<StoreSummary> {
 }
 
 /// Returns what a row, and the revision that it replaced, show of its key's revisions since the key was created.
-fn history(row: &Row, previous: Option<i64>) -> Vec<Option<i64>> {
+fn history(row: &BucketRow, previous: Option<i64>) -> Vec<Option<i64>> {
     let (created, own) = (Some(row.create_revision), Some(row.mod_revision));
     match (row.version, previous) {
         (0, None) => vec![None, own],
@@ -151,7 +151,7 @@ fn comparison(compare: &Compare, key: &str) -> String {
 #[test]
 fn a_history_marks_the_revisions_that_it_leaves_out() {
     let of = |version, previous| {
-        let row = Row { key: "k".into(), create_revision: 2, mod_revision: 9, version, value_bytes: 0 };
+        let row = BucketRow { key: "k".into(), create_revision: 2, mod_revision: 9, version, value_bytes: 0 };
         let names = history(&row, previous).into_iter().map(|n| n.map_or("…".into(), |n| n.to_string()));
         names.collect::<Vec<_>>().join(" ")
     };

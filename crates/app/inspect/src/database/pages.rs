@@ -83,10 +83,10 @@ pub(super) fn describe<V: Value>(tree: &Database<V>, index: &Index, id: u64, usa
 }
 
 /// Describes a row of the `key` bucket. A malformed one has no key.
-fn describe_row<V>(index: &Index, element: &Element<V>) -> storage::Row {
+fn describe_row<V>(index: &Index, element: &Element<V>) -> storage::RevisionRow {
     let row = row_of(index, element);
     let owner = row.and_then(|row| Some((index.history_of(row)?, row)));
-    storage::Row {
+    storage::RevisionRow {
         key: owner.map(|(history, _)| history.key.to_vec()).unwrap_or_default(),
         revision: row.map_or(0, |row| row.revision),
         state: owner.map_or(RowState::Tombstone, |(history, row)| history.state(row)),

@@ -8,7 +8,7 @@ use crate::player::{BACKEND_PAUSE, Player};
 use crate::scenario::Scenario;
 use protocol::host::Boot;
 use protocol::lesson::{Evidence, Lang, Selection, ViewSelection};
-use protocol::scenario::{Example, Position, ScenarioId};
+use protocol::scenario::{Example, ScenarioId, ScenarioPosition};
 use protocol::slides::{Caption, Deck};
 use protocol::{Config, ViewKind};
 
@@ -80,7 +80,7 @@ fn follow_request(writer: &mut Writer, example: Example) {
 pub fn of_live(id: ScenarioId, title: &str, description: &str, lang: Lang) -> Result<Deck, String> {
     let mut writer = Writer::new(Player::with(LessonSession::without_attempt(Config::default())?, 0));
     let server = writer.player.engine.session().probe().cluster(None).apiservers.remove(0).process.name;
-    let (mut at, mut steps) = (Position::start(id, 1, &server), 1);
+    let (mut at, mut steps) = (ScenarioPosition::start(id, 1, &server), 1);
     let is_example = matches!(id, ScenarioId::Example(_));
     writer.open(&view(if is_example { ViewKind::Overview } else { ViewKind::Raft }));
     writer.say(Caption { lead: prose(title)?, ..text(description)? });

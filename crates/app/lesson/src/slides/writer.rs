@@ -5,7 +5,7 @@ use crate::moves::Move;
 use crate::player::Player;
 use protocol::Input;
 use protocol::host::Boot;
-use protocol::lesson::{Evidence, Line, Mark, Position, ViewSelection};
+use protocol::lesson::{Evidence, EvidenceMark, Line, TimelinePosition, ViewSelection};
 use protocol::slides::{Caption, Deck, Failure, Placement, Slide, Snippet};
 use session::CommandRecord;
 use session::share_link::{Run, replay_message};
@@ -57,7 +57,7 @@ impl Writer {
     /// Adds the next slide, at the cluster's present position.
     pub fn push(&mut self) {
         let progress = self.player.engine.progress();
-        let position = Position { event: progress.event, inputs: self.player.log.len() as u32 };
+        let position = TimelinePosition { event: progress.event, inputs: self.player.log.len() as u32 };
         let Slide { step, caption, snippets, .. } = self.next.clone();
         let slide = std::mem::replace(&mut self.next, Slide { step, caption, snippets, ..Slide::default() });
         self.slides.push(Slide { position, time: progress.now, ..slide });
@@ -88,7 +88,9 @@ impl Writer {
     /// Makes the next slide outline something in a view, or a line of output.
     pub fn point_at(&mut self, evidence: &Evidence) {
         self.next.evidence = Some(evidence.clone());
-        let Some(Mark::Output { terminal, text }) = &evidence.mark else { return self.hide_large_snippets() };
+        let Some(EvidenceMark::Output { terminal, text }) = &evidence.mark else {
+            return self.hide_large_snippets();
+        };
         let running = self.player.engine.session().command_log().running();
         let mut all = self.commands.iter().chain(&running).filter(|command| command.terminal == *terminal);
         let printer = all.rfind(|command| String::from_utf8_lossy(&command.output).contains(text));

@@ -4,7 +4,7 @@ use lesson::check::check;
 use lesson::grade::grade;
 use lesson::{Lesson, Move, Player, Rules};
 use protocol::lesson::{
-    ActionKind, ActionStatus, Lang, LessonAction, Line, Mark, Miss, Run as Span, Selection, Step,
+    ActionKind, ActionStatus, EvidenceMark, Inline, Lang, LessonAction, Line, Miss, Selection, Step,
 };
 use protocol::{Command, Fault, Input, Mode, Run, ViewKind};
 
@@ -29,7 +29,7 @@ pub fn shown(player: &Player) -> Step {
 
 /// Returns a line without its formatting.
 pub fn plain(line: &Line) -> String {
-    line.iter().map(Span::text).collect()
+    line.iter().map(Inline::text).collect()
 }
 
 /// Returns the index of the current action and why it is not met.
@@ -175,7 +175,10 @@ fn evidence_can_be_a_line_of_output() {
     let fields = "actions: [{run: etcdctl put /a 1}], evidence: {output: OK}";
     let mut player = start(fields);
     player.solve().unwrap();
-    assert_eq!(shown(&player).evidence.unwrap().mark, Some(Mark::Output { terminal: 1, text: "OK".into() }));
+    assert_eq!(
+        shown(&player).evidence.unwrap().mark,
+        Some(EvidenceMark::Output { terminal: 1, text: "OK".into() })
+    );
     assert_eq!(
         problems(&exercise(&fields.replace("OK", "KO")), Rules::Basic),
         [r#"steps[0].evidence: no command of the step prints "KO" in terminal 1"#]

@@ -3,7 +3,7 @@
 use lesson::{Move, Player, job};
 use protocol::lesson::Lang;
 use protocol::teach::{Job, JobResult};
-use protocol::{Command, Fault, View};
+use protocol::{Command, Fault, ViewCommand};
 
 const TEMPLATES: [&str; 4] = [
     include_str!("../../../../../static/templates/blank.yaml"),
@@ -31,7 +31,7 @@ fn a_changed_goal_is_evaluated_in_the_running_cluster() {
     player.play(&Move::Fault(Fault::Crash { process: "leader".into() })).unwrap();
     player.play(&Move::Sleep(5_000_000_000)).unwrap();
     let mut is_met = |cel| {
-        player.engine.handle(Command::View(View::Draft { text: draft(cel), step: 0 }));
+        player.engine.handle(Command::View(ViewCommand::Draft { text: draft(cel), step: 0 }));
         player.engine.attempt().unwrap().steps[0].actions[0].met
     };
     assert!(is_met(r#"leader != "" && leader != was.leader"#));
@@ -46,7 +46,7 @@ fn a_step_before_the_one_in_the_preview_can_change() {
         format!("{{format: 1, id: a, title: A, world: {{kube: false}}, steps: [{first}, {{text: B}}]}}")
     };
     let mut engine = Player::solved_to(&draft("{text: A}"), 1, false).unwrap().engine;
-    engine.handle(Command::View(View::Draft { text: draft("{actions: [{run: ls}]}"), step: 1 }));
+    engine.handle(Command::View(ViewCommand::Draft { text: draft("{actions: [{run: ls}]}"), step: 1 }));
     let shown = engine.attempt().unwrap().render(engine.session(), Lang::En);
     assert_eq!(shown.steps.iter().map(|step| step.actions.len()).collect::<Vec<_>>(), [1, 0]);
 }

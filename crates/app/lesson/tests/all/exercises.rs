@@ -2,7 +2,7 @@
 
 use lesson::check::check;
 use lesson::{Lesson, Player, Rules};
-use protocol::lesson::{Lang, Run};
+use protocol::lesson::{Inline, Lang};
 
 const SMALLEST: &str = r#"format: 1
 id: first-key
@@ -55,7 +55,7 @@ fn the_setup_runs_before_the_first_step_and_is_not_the_learners() {
     let requests = player.engine.session().probe().requests(0, &Default::default(), trace::Client::is_user);
     assert_eq!(requests.len(), 0, "{requests:?}");
     let shown = player.engine.attempt().unwrap().render(player.engine.session(), Lang::Ja);
-    assert_eq!(shown.about.title, [Run::Text("복구".into())]);
+    assert_eq!(shown.about.title, [Inline::Text("복구".into())]);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use lesson::{Lesson, Move, Player, live_scenario};
 use protocol::host::Boot;
 use protocol::query::raft::WriteState;
-use protocol::scenario::{Example, Position, RaftScenario, ScenarioId, State};
+use protocol::scenario::{Example, RaftScenario, ScenarioId, ScenarioPosition, State};
 use protocol::{Command, Config, Fault, Input, Profile};
 use session::{CommandRecord, Session};
 use trace::Stage;
@@ -14,7 +14,7 @@ const TERMINAL: u32 = 2;
 
 struct Page {
     session: Session,
-    position: Position,
+    position: ScenarioPosition,
     /// The English notes of the steps that have been shown.
     notes: Vec<String>,
 }
@@ -25,7 +25,7 @@ impl Page {
         session.command_log().enable();
         session.disable_metrics();
         session.handle(Command::Input(Input::TermOpen { term: TERMINAL, cols: 100, rows: 30 }));
-        let position = Position::start(ScenarioId::Example(Example::Deployment), TERMINAL, "");
+        let position = ScenarioPosition::start(ScenarioId::Example(Example::Deployment), TERMINAL, "");
         Page { session, position, notes: Vec::new() }
     }
 
@@ -38,7 +38,8 @@ impl Page {
     }
 
     fn start(&mut self, scenario: ScenarioId) -> State {
-        (self.position, self.notes) = (Position::start(scenario, TERMINAL, "kube-apiserver"), Vec::new());
+        (self.position, self.notes) =
+            (ScenarioPosition::start(scenario, TERMINAL, "kube-apiserver"), Vec::new());
         self.play()
     }
 

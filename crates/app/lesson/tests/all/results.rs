@@ -4,10 +4,10 @@ use gradebook::{Gradebook, Graded};
 use lesson::grade::grade;
 use lesson::result::ResultFile;
 use lesson::{Move, Player, Rules, Variant};
-use protocol::lesson::{Lang, LessonAction, Run};
+use protocol::lesson::{Inline, Lang, LessonAction};
 use protocol::query::{LessonQuery, PathQuery, SubscriptionId};
 use protocol::teach::{Grade, MarkingSchemes};
-use protocol::{Command, Event, Input, View};
+use protocol::{Command, Event, Input, ViewCommand};
 
 const LESSON: &str = r#"
 format: 1
@@ -288,16 +288,16 @@ fn each_result_of_a_progress_file_is_graded() {
 #[test]
 fn unsubscribe_all_cancels_the_subscriptions_to_the_lesson_and_the_cluster() {
     let mut p = played(&[]);
-    let mut results_after = |last: View| {
+    let mut results_after = |last: ViewCommand| {
         for (id, query) in [(1, LessonQuery { lang: Lang::En }.into()), (2, PathQuery { trace: None }.into())]
         {
-            p.engine.handle(Command::View(View::Subscribe { id: SubscriptionId(id), query }));
+            p.engine.handle(Command::View(ViewCommand::Subscribe { id: SubscriptionId(id), query }));
         }
         p.engine.handle(Command::View(last));
         p.engine.take_events().iter().filter(|event| matches!(event, Event::QueryResult { .. })).count()
     };
-    assert_eq!(results_after(View::Unsubscribe { id: SubscriptionId(3) }), 2);
-    assert_eq!(results_after(View::UnsubscribeAll), 0);
+    assert_eq!(results_after(ViewCommand::Unsubscribe { id: SubscriptionId(3) }), 2);
+    assert_eq!(results_after(ViewCommand::UnsubscribeAll), 0);
 }
 
 #[test]
@@ -308,17 +308,17 @@ fn answers_and_hints_are_hidden_until_requested() {
             p.engine.handle(Command::Input(Input::Lesson(act)));
         }
         let query = LessonQuery { lang: Lang::En }.into();
-        p.engine.handle(Command::View(View::Subscribe { id: SubscriptionId(1), query }));
+        p.engine.handle(Command::View(ViewCommand::Subscribe { id: SubscriptionId(1), query }));
         let found = p.engine.take_events().into_iter().rev().find_map(|e| match e {
             Event::QueryResult { result, .. } => Some(result),
             _ => None,
         });
         found.expect("a result is sent at once").decode::<LessonQuery>().expect("a lesson is running")
     };
-    let text = |t: &str| Run::Text(t.into());
+    let text = |t: &str| Inline::Text(t.into());
     let l = query_lesson(None);
     let step = &l.steps[0];
-    assert_eq!(step.text, [vec![text("At "), Run::Value("1".into()), text(".")]]);
+    assert_eq!(step.text, [vec![text("At "), Inline::Value("1".into()), text(".")]]);
     let predict = step.predict.as_ref().expect("a question");
     assert_eq!((predict.right, predict.why.len(), step.hints.len(), step.hint_count), (None, 0, 0, 3));
     assert_eq!(step.actions[0].unmet, [], "nothing has been tried");

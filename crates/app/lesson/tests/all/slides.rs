@@ -2,7 +2,7 @@
 
 use lesson::slides::deck;
 use protocol::ViewKind;
-use protocol::lesson::{Lang, Line, Run};
+use protocol::lesson::{Inline, Lang, Line};
 use protocol::scenario::{Example, RaftScenario, ScenarioId};
 use protocol::slides::{Emphasis, Refusal, Script, Slide, Source};
 
@@ -29,7 +29,7 @@ recap: {points: [Done.]}
 
 /// Describes each slide in one line: its caption, and after `|` its snippets, with a sign before each marked line.
 pub fn outline(script: &Script) -> Vec<String> {
-    let text = |line: &Line| line.iter().map(Run::text).collect::<String>();
+    let text = |line: &Line| line.iter().map(Inline::text).collect::<String>();
     let slide = |Slide { caption, snippets, failure, .. }: &Slide| {
         let mut parts: Vec<String> = [&caption.lead].into_iter().chain(&caption.text).map(text).collect();
         parts.extend(caption.goals.iter().map(|(goal, met)| format!("{}: {met}", text(goal))));

@@ -3,7 +3,7 @@
 use crate::results::assigned;
 use lesson::result::ResultFile;
 use lesson::{Lesson, Player, Rules, Variant};
-use protocol::lesson::{Lang, Run};
+use protocol::lesson::{Inline, Lang};
 use protocol::teach::{Block, Job, JobResult, MarkingSchemes, Work};
 
 const EXERCISE: &str = r#"format: 1
@@ -81,7 +81,7 @@ fn default_values_count_only_outside_an_assignment() {
     let Work { grade, replay, .. } =
         graded(&result, &MarkingSchemes { assigned: vec![EXERCISE.into()], ..course });
     assert!(!grade.done() && grade.unverified.unwrap().starts_with("made outside the assignment"));
-    assert_eq!(replay.unwrap().outline.steps[0].goals[1], [Run::Text("Store it at /‹key›".into())]);
+    assert_eq!(replay.unwrap().outline.steps[0].goals[1], [Inline::Text("Store it at /‹key›".into())]);
 }
 
 #[test]

@@ -9,7 +9,7 @@ mod illustrated;
 use apimachinery::json::Json;
 use lesson::scenario::Scenario;
 use libtest_mimic::{Arguments, Failed, Trial};
-use protocol::lesson::{Lang, Run};
+use protocol::lesson::{Inline, Lang};
 use protocol::slides::Script;
 use serde_json::{Value, json};
 use session::CommandRecord;
@@ -84,7 +84,7 @@ fn check_captions(answer: &Json) -> Result<(), Failed> {
         for caption in deck.slides.iter().map(|slide| &slide.caption) {
             let has_markup = |text: &str| ["`", "*", "](", "<", "\\"].iter().any(|mark| text.contains(mark));
             let mut runs = caption.text.iter().flatten().chain(&caption.lead);
-            if let Some(run) = runs.find(|run| matches!(run, Run::Text(text) if has_markup(text))) {
+            if let Some(run) = runs.find(|run| matches!(run, Inline::Text(text) if has_markup(text))) {
                 return Err(format!("a slide shows markup: {run:?}").into());
             }
         }

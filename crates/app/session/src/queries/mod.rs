@@ -26,7 +26,7 @@ use protocol::query::{
     AnyQuery, Cluster, CommandWritesQuery, DatabaseQuery, File, PageMapQuery, PageQuery, Query, QueryResult,
     Source, StageQuery, Value, ValueQuery,
 };
-use protocol::scenario::{Position, Turn};
+use protocol::scenario::{ScenarioPosition, Turn};
 use sim::{RunStatus, Time, TraceId};
 use std::rc::Rc;
 
@@ -48,7 +48,7 @@ pub struct QueryContext<'a> {
     /// Renders the running lesson, if there is one.
     pub lesson: &'a dyn Fn(Lang) -> Option<Lesson>,
     /// Returns the next turn of a scenario, if it is due.
-    pub turn: &'a dyn Fn(&Position) -> Option<Turn>,
+    pub turn: &'a dyn Fn(&ScenarioPosition) -> Option<Turn>,
 }
 
 /// A cheap summary of the inputs of an expensive query. The result is recomputed only when it changes.

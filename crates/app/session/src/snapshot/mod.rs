@@ -13,14 +13,14 @@ use futures::future::{LocalBoxFuture, poll_fn};
 use inspect::snapshot::Decrypter;
 use protocol::backup::Census;
 use protocol::query::{AnyQuery, Query};
-use protocol::snapshot::{Reply, Request, Step};
+use protocol::snapshot::{FileResponse, Reply, Request};
 use std::cell::Cell;
 use std::ops::Range;
 use std::rc::Rc;
 use std::task::Poll;
 
 /// A request in progress. It has the open file, and gives it back with its result.
-type Task = LocalBoxFuture<'static, (Option<Box<OpenFile>>, Result<Step, String>)>;
+type Task = LocalBoxFuture<'static, (Option<Box<OpenFile>>, Result<FileResponse, String>)>;
 
 /// A database file, from its first byte until it is closed.
 #[derive(Default)]
@@ -52,7 +52,7 @@ impl backup::Source for WorkerFile {
 
 impl SnapshotSession {
     /// Starts to read a file of `size` bytes, in place of any other.
-    pub fn open(&mut self, size: u64) -> Result<Step, String> {
+    pub fn open(&mut self, size: u64) -> Result<FileResponse, String> {
         *self = SnapshotSession::default();
         let opening = self.read(0, size);
         self.start(async move {
@@ -63,18 +63,18 @@ impl SnapshotSession {
             let reply = Reply::Opened(backup.snapshot.info.clone());
             let (decrypter, config) = Default::default();
             let file = OpenFile { backup, other: None, decrypter, config, census: None, compared: None };
-            (Some(Box::new(file)), Ok(Step::Done(reply)))
+            (Some(Box::new(file)), Ok(FileResponse::Done(reply)))
         })
     }
 
     /// Starts to read a file to compare the open one with. That stays open if this fails.
-    pub fn open_other(&mut self, size: u64) -> Result<Step, String> {
+    pub fn open_other(&mut self, size: u64) -> Result<FileResponse, String> {
         let (mut file, opening) = (self.file.take().ok_or("no file is open")?, self.read(1, size));
         (file.other, file.compared) = (None, None);
         self.start(async move {
             let other = opening.await;
             let reply = other.map(|other| Reply::OpenedOther(file.other.insert(other).snapshot.info.clone()));
-            (Some(file), reply.map(Step::Done))
+            (Some(file), reply.map(FileResponse::Done))
         })
     }
 
@@ -82,7 +82,7 @@ impl SnapshotSession {
     ///
     /// # Errors
     /// If no file is open, or another request is in progress.
-    pub fn request(&mut self, request: Request) -> Result<Step, String> {
+    pub fn request(&mut self, request: Request) -> Result<FileResponse, String> {
         let mut file = self.file.take().ok_or("no file is open")?;
         self.start(async move {
             let step = file.respond(request).await;
@@ -94,7 +94,7 @@ impl SnapshotSession {
     ///
     /// # Errors
     /// If the file that is being opened is not a valid etcd database.
-    pub fn supply(&mut self, data: Bytes) -> Result<Step, String> {
+    pub fn supply(&mut self, data: Bytes) -> Result<FileResponse, String> {
         let task = self.task.take().ok_or("no bytes are wanted")?;
         self.mailbox.supplied.set(Some(data));
         self.poll(task)
@@ -108,19 +108,19 @@ impl SnapshotSession {
 
     fn start(
         &mut self,
-        task: impl Future<Output = (Option<Box<OpenFile>>, Result<Step, String>)> + 'static,
-    ) -> Result<Step, String> {
+        task: impl Future<Output = (Option<Box<OpenFile>>, Result<FileResponse, String>)> + 'static,
+    ) -> Result<FileResponse, String> {
         self.poll(task.boxed_local())
     }
 
-    fn poll(&mut self, mut task: Task) -> Result<Step, String> {
+    fn poll(&mut self, mut task: Task) -> Result<FileResponse, String> {
         if let Some((file, step)) = task.as_mut().now_or_never() {
             self.file = file;
             return step;
         }
         self.task = Some(task);
         let (file, range) = self.mailbox.wanted.take();
-        Ok(Step::Read { file, range, percent: self.mailbox.percent.get() })
+        Ok(FileResponse::Read { file, range, percent: self.mailbox.percent.get() })
     }
 }
 
@@ -137,8 +137,8 @@ struct OpenFile {
 }
 
 impl OpenFile {
-    async fn respond(&mut self, request: Request) -> Step {
-        Step::Done(match request {
+    async fn respond(&mut self, request: Request) -> FileResponse {
+        FileResponse::Done(match request {
             Request::Query { id, query } => {
                 let result = match &query {
                     AnyQuery::Census(q) => q.found(self.census().await),
@@ -163,7 +163,7 @@ impl OpenFile {
                 Reply::ExportObjects(self.export_objects(&objects, as_stored).await)
             }
             Request::Copy { revision, namespace } => match self.copy(revision, namespace).await {
-                Ok(copy) => return Step::Copied(copy),
+                Ok(copy) => return FileResponse::Copied(copy),
                 Err(refusal) => Reply::NotCopied(refusal),
             },
         })

@@ -3,7 +3,7 @@
 use crate::common::Page;
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET};
 use protocol::query::{ApiServer, CacheQuery, ClusterQuery, EncryptionQuery};
-use protocol::{Command, Config, Fault, Input, View};
+use protocol::{Command, Config, Fault, Input, ViewCommand};
 use trace::Stage;
 
 const SECOND: &str = "kubectl --server https://127.0.0.2:6443";
@@ -163,7 +163,7 @@ fn a_list_at_any_version_goes_back_in_time_on_a_lagging_server() {
     assert_eq!(page.enter(1, &format!("{SECOND} get configmap a -o jsonpath={{.data.v}}")), "new");
     let lagging: Vec<_> = apiservers(&mut page).into_iter().map(|server| server.lagging_caches).collect();
     assert_eq!(lagging, [vec![], vec!["configmaps".to_owned()]]);
-    page.session.handle(Command::View(View::SelectApiServer(1)));
+    page.session.handle(Command::View(ViewCommand::SelectApiServer(1)));
     let cache = page.query(CacheQuery { name: "configmaps".into(), window: Default::default() });
     assert_eq!((cache.revision, cache.reads.len()), (older.0, 2));
 

@@ -2,10 +2,10 @@
 
 use protocol::host::Boot;
 use protocol::query::{
-    ClientFilter, Missing, Path, PathQuery, Query, QueryResult, Request, RequestsQuery, SubscriptionId,
+    ClientFilter, Missing, Path, PathQuery, Query, QueryResult, RequestsQuery, SubscriptionId, TracedRequest,
 };
 use protocol::view::Follow;
-use protocol::{Command, Config, Event, Fault, Input, Mode, Run, TermId, View};
+use protocol::{Command, Config, Event, Fault, Input, Mode, Run, TermId, ViewCommand};
 use session::Session;
 use std::collections::BTreeMap;
 
@@ -101,12 +101,13 @@ impl Page {
     /// Evaluates a query. Fails with the reason if its subject is not found.
     pub fn try_query<Q: Query>(&mut self, query: Q) -> Result<Q::Result, Missing> {
         self.events();
-        self.session.handle(Command::View(View::Subscribe { id: SubscriptionId(9), query: query.into() }));
+        self.session
+            .handle(Command::View(ViewCommand::Subscribe { id: SubscriptionId(9), query: query.into() }));
         self.events().pop().expect("a result is sent at once").decode::<Q>()
     }
 
     /// The newest writes, newest first.
-    pub fn writes(&mut self) -> Vec<Request> {
+    pub fn writes(&mut self) -> Vec<TracedRequest> {
         self.query(RequestsQuery { count: 20, writes: true, by: ClientFilter::All })
     }
 
@@ -116,7 +117,7 @@ impl Page {
 
     /// Follows the main request of the terminal's next command.
     pub fn follow(&mut self, term: TermId) {
-        self.session.handle(Command::View(View::Follow(Follow::NextCommand(term))));
+        self.session.handle(Command::View(ViewCommand::Follow(Follow::NextCommand(term))));
     }
 
     pub fn fault(&mut self, fault: Fault) {

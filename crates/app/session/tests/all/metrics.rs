@@ -3,7 +3,7 @@
 use crate::common::Page;
 use protocol::lesson::MetricsTab;
 use protocol::query::MetricsQuery;
-use protocol::query::metrics::{Aggregation, METRICS, MarkKind, Metrics, Program, Subject, TimeRange};
+use protocol::query::metrics::{Aggregation, METRICS, MetricEventKind, Metrics, Program, Subject, TimeRange};
 use protocol::{Config, Fault};
 
 const TABS: [MetricsTab; 4] =
@@ -112,7 +112,10 @@ fn elections_and_maintenance_are_marked_and_the_history_is_bounded() {
     page.pass(700);
     let all = query(&mut page, MetricsTab::Disk, TimeRange::All);
     let kinds: Vec<_> = all.marks.iter().map(|mark| mark.kind).collect();
-    assert_eq!(kinds, [MarkKind::Compaction, MarkKind::Defragmentation, MarkKind::Election]);
+    assert_eq!(
+        kinds,
+        [MetricEventKind::Compaction, MetricEventKind::Defragmentation, MetricEventKind::Election]
+    );
     // The interval has doubled twice.
     assert_eq!((all.times[100] - all.times[99] + 500_000_000) / 1_000_000_000, 4);
     let recent = query(&mut page, MetricsTab::Disk, TimeRange::Recent);

@@ -6,7 +6,7 @@ use protocol::query::{
     CacheQuery, EncryptionQuery, Form, KeyQuery, KeysQuery, Origin, Role, Source, StageDetail, StageQuery,
     Value, ValueQuery,
 };
-use protocol::{Command, Config, Event, Fault, Input, View};
+use protocol::{Command, Config, Event, Fault, Input, ViewCommand};
 use trace::Stage;
 
 const COLOR: &str = "apiVersion: v1
@@ -64,7 +64,7 @@ fn bytes(v: &Value, layer: usize, path: &str, role: Role) -> Vec<u8> {
 fn words_complete_from_commands_resources_and_what_is_stored() {
     let mut page = page_with_configmap(None);
     let mut complete = |line: &str| {
-        page.session.handle(Command::View(View::Complete {
+        page.session.handle(Command::View(ViewCommand::Complete {
             request_id: 1,
             term: 1,
             line: line.to_owned(),
@@ -262,7 +262,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     page.enter(1, "etcdctl get /registry/configmaps/default/color -w json > color.json");
     let json =
         page.session.world().files().read(&cluster::home_path("color.json")).expect("written").to_vec();
-    page.session.handle(Command::View(View::SetDecoderInput { data: json }));
+    page.session.handle(Command::View(ViewCommand::SetDecoderInput { data: json }));
     let mut own = |config: &str| {
         let source = Source::DecoderInput { number: 1, key: String::new(), config: config.to_owned() };
         page.query(ValueQuery { source, outline: true, len: 65_536 })
@@ -280,7 +280,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     assert_eq!(v.steps.last().map(|s| s.stage), Some(protocol::query::DecodeStage::Transformer));
     // A truncated dump is decoded partially.
     let head = own("").layers[1].data[..100].to_vec();
-    page.session.handle(Command::View(View::SetDecoderInput { data: head.clone() }));
+    page.session.handle(Command::View(ViewCommand::SetDecoderInput { data: head.clone() }));
     let source = Source::DecoderInput { number: 2, key: String::new(), config: String::new() };
     let v = page.query(ValueQuery { source, outline: true, len: 65_536 });
     assert_eq!(v.error.as_deref(), Some("unexpected EOF"));

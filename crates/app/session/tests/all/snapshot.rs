@@ -8,7 +8,7 @@ use protocol::query::{
     CensusQuery, CompareQuery, DatabaseQuery, DeletedKeysQuery, DifferencesQuery, KeyQuery, KeysQuery,
     PageQuery, Query, Source, Value, ValueQuery,
 };
-use protocol::snapshot::{Checksum, Chosen, Marks, Reply, Request, Step};
+use protocol::snapshot::{Checksum, Chosen, ExportMarks, FileResponse, Reply, Request};
 use session::{Session, SnapshotSession};
 use std::io::Read;
 
@@ -36,18 +36,18 @@ impl Worker {
     fn open(file: Vec<u8>) -> Result<(Worker, Reply), String> {
         let mut worker = Worker { session: SnapshotSession::default(), files: [file.into(), Bytes::new()] };
         let step = worker.session.open(worker.files[0].len() as u64)?;
-        let Step::Done(reply) = worker.finish(step)? else { panic!() };
+        let FileResponse::Done(reply) = worker.finish(step)? else { panic!() };
         Ok((worker, reply))
     }
 
-    fn open_other(&mut self, file: Vec<u8>) -> Result<Step, String> {
+    fn open_other(&mut self, file: Vec<u8>) -> Result<FileResponse, String> {
         self.files[1] = file.into();
         let step = self.session.open_other(self.files[1].len() as u64)?;
         self.finish(step)
     }
 
-    fn finish(&mut self, mut step: Step) -> Result<Step, String> {
-        while let Step::Read { file, range, .. } = step {
+    fn finish(&mut self, mut step: FileResponse) -> Result<FileResponse, String> {
+        while let FileResponse::Read { file, range, .. } = step {
             step = self
                 .session
                 .supply(self.files[usize::from(file)].slice(range.start as usize..range.end as usize))?;
@@ -55,13 +55,13 @@ impl Worker {
         Ok(step)
     }
 
-    fn last_step(&mut self, request: Request) -> Step {
+    fn last_step(&mut self, request: Request) -> FileResponse {
         let step = self.session.request(request).unwrap();
         self.finish(step).unwrap()
     }
 
     fn request(&mut self, request: Request) -> Reply {
-        let Step::Done(reply) = self.last_step(request) else { panic!() };
+        let FileResponse::Done(reply) = self.last_step(request) else { panic!() };
         reply
     }
 
@@ -216,7 +216,7 @@ fn the_marked_changes_of_a_comparison_are_exported_from_the_earlier_file() {
         ]
     );
 
-    let mut marks = Marks::default();
+    let mut marks = ExportMarks::default();
     marks.toggle_group(group("shop"));
     marks.toggle(b"/registry/secrets/shop/db");
     marks.toggle(b"/registry/configmaps/keep/app");
@@ -268,7 +268,7 @@ fn the_census_follows_the_configuration() {
 fn a_cluster_starts_on_one_namespace_of_a_copy() {
     let (mut worker, _) = Worker::open(named("monday")).unwrap();
     worker.request(Request::Configure(TWO_KEYS.into()));
-    let Step::Copied(copy) =
+    let FileResponse::Copied(copy) =
         worker.last_step(Request::Copy { revision: None, namespace: Some("keep".into()) })
     else {
         panic!()
@@ -286,7 +286,9 @@ fn exporting_a_namespace_names_its_keys_under_another_prefix() {
     let (mut worker, _) = Worker::open(named("two-prefixes")).unwrap();
     let objects = Chosen::Matching { search: "shop".into(), at: None, deleted: false };
     let request = Request::ExportObjects { objects, as_stored: false };
-    let Step::Done(Reply::ExportObjects(Ok((_, _, report)))) = worker.last_step(request) else { panic!() };
+    let FileResponse::Done(Reply::ExportObjects(Ok((_, _, report)))) = worker.last_step(request) else {
+        panic!()
+    };
     let foreign =
         report.failures.iter().filter(|failure| failure.error == protocol::backup::ValueError::Foreign);
     assert_eq!(foreign.count(), 2);

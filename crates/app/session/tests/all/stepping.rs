@@ -5,7 +5,7 @@ use protocol::query::{
     ClientFilter, NowQuery, Path, RequestsQuery, Role, StageDetail, StageQuery, Steps, Stride, ValueQuery,
 };
 use protocol::view::{Breakpoint, Follow};
-use protocol::{Command, Config, Fault, Input, Run, View};
+use protocol::{Command, Config, Fault, Input, Run, ViewCommand};
 use trace::{Attribute, Phase, ProviderResult, RouteReason, Stage, find};
 
 fn encryption(providers: &str) -> String {
@@ -270,7 +270,7 @@ fn a_watch_lists_its_events() {
         let at = page.begin(watch, Stride::Stage);
         page.walk(at, Stride::Stage);
         let watch = page.path(None).request.trace;
-        page.session.handle(Command::View(View::Follow(Follow::NextCommand(2))));
+        page.session.handle(Command::View(ViewCommand::Follow(Follow::NextCommand(2))));
         page.type_line(2, write);
         let at = page.advance(0, Stride::Stage);
         page.walk(at, Stride::Stage);
@@ -424,7 +424,7 @@ fn read_stages_can_be_held_and_have_breakpoints() {
         assert!(path.request.held && path.steps.next.is_some_and(|next| next.0 == stage), "{stage:?}");
         page.input(Input::Release { trace, stage, process: None });
         let breakpoint = Breakpoint { stage, trace, verb: String::new(), resource: String::new() };
-        page.session.handle(Command::View(View::Breakpoints(vec![breakpoint])));
+        page.session.handle(Command::View(ViewCommand::Breakpoints(vec![breakpoint])));
         page.run(Run::Fast);
         assert_eq!(page.path(None).steps.passed.last().map(|step| step.stage), Some(stage));
         assert!(page.session.progress().at_breakpoint);

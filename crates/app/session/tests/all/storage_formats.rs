@@ -3,7 +3,7 @@
 use crate::common::Page;
 use protocol::query::StorageSupport::{ByDefault, Never, WithFeatureGate, WithFlag};
 use protocol::query::{Form, NowQuery, Origin, Role, Source, StageDetail, StageQuery, Value, ValueQuery};
-use protocol::{Command, View};
+use protocol::{Command, ViewCommand};
 use trace::Stage;
 
 const KEY: &str = "/registry/t.io/jars/default/a";
@@ -48,7 +48,7 @@ fn value(page: &mut Page, source: Source) -> Value {
 fn pasted(page: &mut Page, command: &str) -> Value {
     page.enter(1, &format!("{command} > pasted"));
     let data = page.session.world().files().read(&cluster::home_path("pasted")).expect("written").to_vec();
-    page.session.handle(Command::View(View::SetDecoderInput { data }));
+    page.session.handle(Command::View(ViewCommand::SetDecoderInput { data }));
     value(page, Source::DecoderInput { number: 1, key: String::new(), config: String::new() })
 }
 

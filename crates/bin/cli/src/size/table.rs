@@ -1,7 +1,7 @@
 //! The `table` format of `etcdscope size`.
 
 use gocompat::tabwriter::TabWriter;
-use protocol::sizing::{MarkKind, Measured, Projected, Projection, Quoted, Report};
+use protocol::sizing::{Measured, Projected, Projection, Quoted, Report, SizingEventKind};
 
 /// Formats bytes in binary units, like the quota.
 fn size(bytes: f64) -> String {
@@ -52,10 +52,10 @@ fn measured(measured: &Measured) -> String {
         format!("Reads:\t{:.1}/s from clients, {:.1}/s reaching etcd", s.reads, s.etcd_reads),
         format!("Sent by etcd:\t{}/s", size(s.etcd_sent_bytes)),
         format!("Commit latency:\t{latency}"),
-        format!("Compactions:\t{}", marks(MarkKind::Compaction).count()),
-        format!("Elections:\t{}", marks(MarkKind::Election).count()),
+        format!("Compactions:\t{}", marks(SizingEventKind::Compaction).count()),
+        format!("Elections:\t{}", marks(SizingEventKind::Election).count()),
     ];
-    rows.extend(marks(MarkKind::QuotaExceeded).map(|mark| match mark.seconds {
+    rows.extend(marks(SizingEventKind::QuotaExceeded).map(|mark| match mark.seconds {
         0 => "Quota exceeded:\tNOSPACE alarm while the objects were created".to_owned(),
         seconds => format!("Quota exceeded:\tNOSPACE alarm after {}", duration(seconds.into())),
     }));

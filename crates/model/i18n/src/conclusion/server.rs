@@ -1,7 +1,7 @@
 //! The conclusions of the API server's phases.
 
 use protocol::explanation::{
-    Action, AdmissionSummary, CacheSummary, CipherSummary, CodecSummary, Explanation, Failure, KeySummary,
+    AdmissionSummary, ApiAction, CacheSummary, CipherSummary, CodecSummary, Explanation, Failure, KeySummary,
     NoWrite, NotifySummary, Outcome, RequestSummary, RespondSummary, ResponseBody, RouteSummary, Subject,
     Summary, Verdict, WriteKind,
 };
@@ -30,15 +30,17 @@ pub(super) fn request(t: T, e: &Explanation, request: &RequestSummary) -> Conclu
         say!(t, key, method = request.method, object = outcome::subject(&e.subject))
     };
     let lead = match &e.subject {
-        Subject::Object(Action::Update, _) if creates => say(msg::CONCLUSION_REQUEST_APPLY),
-        Subject::Object(Action::Create, _) => say(msg::CONCLUSION_REQUEST_CREATE),
-        Subject::Object(Action::Update, _) => say(msg::CONCLUSION_REQUEST_UPDATE),
-        Subject::Object(Action::Delete | Action::DeleteCollection, _) => say(msg::CONCLUSION_REQUEST_DELETE),
-        Subject::Object(Action::Bind, _) => say(msg::CONCLUSION_REQUEST_BIND),
-        Subject::Object(Action::Evict, _) => say(msg::CONCLUSION_REQUEST_EVICT),
-        Subject::Object(Action::Get | Action::List, _) => say(msg::CONCLUSION_REQUEST_READ),
-        Subject::Object(Action::Watch, _) => say(msg::CONCLUSION_REQUEST_WATCH),
-        Subject::Object(Action::Invoke, _) | Subject::Etcd { .. } | Subject::Url(_) => {
+        Subject::Object(ApiAction::Update, _) if creates => say(msg::CONCLUSION_REQUEST_APPLY),
+        Subject::Object(ApiAction::Create, _) => say(msg::CONCLUSION_REQUEST_CREATE),
+        Subject::Object(ApiAction::Update, _) => say(msg::CONCLUSION_REQUEST_UPDATE),
+        Subject::Object(ApiAction::Delete | ApiAction::DeleteCollection, _) => {
+            say(msg::CONCLUSION_REQUEST_DELETE)
+        }
+        Subject::Object(ApiAction::Bind, _) => say(msg::CONCLUSION_REQUEST_BIND),
+        Subject::Object(ApiAction::Evict, _) => say(msg::CONCLUSION_REQUEST_EVICT),
+        Subject::Object(ApiAction::Get | ApiAction::List, _) => say(msg::CONCLUSION_REQUEST_READ),
+        Subject::Object(ApiAction::Watch, _) => say(msg::CONCLUSION_REQUEST_WATCH),
+        Subject::Object(ApiAction::Invoke, _) | Subject::Etcd { .. } | Subject::Url(_) => {
             say!(t, msg::CONCLUSION_REQUEST_OTHER, method = request.method, path = request.path)
         }
     };
@@ -76,10 +78,10 @@ pub(super) fn admission(
     };
     let action = if let Subject::Object(action, _) = e.subject { Some(action) } else { None };
     Some(match (&admission.kind, admission.changed_fields()) {
-        (WriteKind::Delete, _) if action == Some(Action::Update) => {
+        (WriteKind::Delete, _) if action == Some(ApiAction::Update) => {
             Conclusion::new(t.s(msg::CONCLUSION_ADMISSION_LAST), t.s(msg::CONCLUSION_ADMISSION_LAST_REST))
         }
-        (WriteKind::Update, n) if action == Some(Action::Bind) => {
+        (WriteKind::Update, n) if action == Some(ApiAction::Bind) => {
             let count = n.map(|n| say!(t, msg::CONCLUSION_ADMISSION_UPDATE, n = num(n)));
             Conclusion::new(t.s(msg::CONCLUSION_ADMISSION_BIND), count.unwrap_or_default())
         }

@@ -1,7 +1,7 @@
 //! The conclusions of an update's Read phase, and the words of its attempts in Store.
 
 use protocol::explanation::{
-    Action, Attempt, AttemptResult, Author, Explanation, Failure, Found, NoWrite, Outcome, ReadFrom,
+    ApiAction, Attempt, AttemptResult, Author, Explanation, Failure, Found, NoWrite, Outcome, ReadFrom,
     ReadSummary, ReadVerdict, Subject,
 };
 
@@ -25,7 +25,10 @@ pub fn author(t: T, Author { name, terminal }: &Author) -> String {
 
 /// Reports whether a request is about removing objects.
 pub fn is_deletion(e: &Explanation) -> bool {
-    matches!(e.subject, Subject::Object(Action::Delete | Action::DeleteCollection | Action::Evict, _))
+    matches!(
+        e.subject,
+        Subject::Object(ApiAction::Delete | ApiAction::DeleteCollection | ApiAction::Evict, _)
+    )
 }
 
 pub(super) fn read(
@@ -60,7 +63,7 @@ pub(super) fn read(
             t.s(msg::CONCLUSION_READ_UNSENT),
         ),
         (_, Some(Found::Revision(_)), Some(Failure::Status { code: 409, .. }))
-            if !matches!(e.subject, Subject::Object(Action::Bind, _)) =>
+            if !matches!(e.subject, Subject::Object(ApiAction::Bind, _)) =>
         {
             Conclusion::new(
                 t.s(msg::CONCLUSION_READ_PRECONDITION),
@@ -108,7 +111,7 @@ pub(super) fn read(
                 t.s(rest),
             )
         }
-        (_, None, None) if matches!(e.subject, Subject::Object(Action::DeleteCollection, _)) => {
+        (_, None, None) if matches!(e.subject, Subject::Object(ApiAction::DeleteCollection, _)) => {
             Conclusion::new(t.s(msg::CONCLUSION_READ_LISTS), "")
         }
         (_, Some(Found::Unknown), None)

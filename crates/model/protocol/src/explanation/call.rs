@@ -25,7 +25,7 @@ pub struct EtcdCall {
 
 impl EtcdCall {
     /// Returns the members that it was meant for, and how it got on with each.
-    pub fn deliveries(&self) -> impl DoubleEndedIterator<Item = (&str, &Delivery)> {
+    pub fn deliveries(&self) -> impl DoubleEndedIterator<Item = (&str, &CallStatus)> {
         self.members.iter().filter_map(|member| Some((member.name.as_str(), member.delivery.as_ref()?)))
     }
 }
@@ -36,7 +36,7 @@ pub struct Reached {
     /// Its name, or the address if no member is known there.
     pub name: String,
     /// `None` if it has only got the log entry.
-    pub delivery: Option<Delivery>,
+    pub delivery: Option<CallStatus>,
     /// The index of the call's entry, if its log has that.
     pub entry: Option<u64>,
     /// Whether it has applied the entry.
@@ -45,7 +45,7 @@ pub struct Reached {
 
 /// How a call got on with a member that it was meant for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Delivery {
+pub enum CallStatus {
     /// The client is waiting for a connection or for the response.
     Waiting,
     /// The client has given up without a connection.

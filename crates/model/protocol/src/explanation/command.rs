@@ -30,7 +30,7 @@ pub struct CommandExplanation {
     /// Whether it runs outside the simulation, so that only its requests are known.
     pub is_external: bool,
     /// How it has ended.
-    pub mark: Mark,
+    pub mark: CommandStatus,
     /// What the headline says.
     pub result: CommandResult,
     /// What Overview draws instead of phases: the main call to each endpoint, or else the selection, unless that is
@@ -42,7 +42,7 @@ pub struct CommandExplanation {
     pub warnings: Vec<String>,
     /// The error that it reported, unless a row has the failure.
     pub error: Option<String>,
-    /// The limit of the simulation that it ran into, if its mark is [`Mark::NotModelled`].
+    /// The limit of the simulation that it ran into, if its mark is [`CommandStatus::NotModelled`].
     pub gap: Option<Gap>,
     /// How far its writes go, if it is a dry run.
     pub dry_run: Option<DryRun>,
@@ -96,7 +96,7 @@ impl CommandExplanation {
     /// Reports whether it has failed for a reason of its own, which no request shows.
     pub fn fails_in_client(&self) -> bool {
         let is_unusable = |row: &ObjectRow| matches!(row.result, RowResult::Invalid(..));
-        self.mark == Mark::Failure && (self.error.is_some() || self.rows.iter().any(is_unusable))
+        self.mark == CommandStatus::Failure && (self.error.is_some() || self.rows.iter().any(is_unusable))
     }
 
     /// Returns the row of a request.
@@ -107,7 +107,7 @@ impl CommandExplanation {
 
 /// How a command has ended. That usually follows its exit status.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Mark {
+pub enum CommandStatus {
     /// It has not ended.
     #[default]
     Running,
@@ -125,17 +125,17 @@ pub enum Mark {
     NotModelled,
 }
 
-impl Mark {
+impl CommandStatus {
     /// Returns the stable identifier used in exports and class names.
     pub fn id(self) -> &'static str {
         match self {
-            Mark::Running => "running",
-            Mark::Success => "success",
-            Mark::Failure => "failure",
-            Mark::Negative => "negative",
-            Mark::Interrupted => "interrupted",
-            Mark::Unknown => "unknown",
-            Mark::NotModelled => "not-modelled",
+            CommandStatus::Running => "running",
+            CommandStatus::Success => "success",
+            CommandStatus::Failure => "failure",
+            CommandStatus::Negative => "negative",
+            CommandStatus::Interrupted => "interrupted",
+            CommandStatus::Unknown => "unknown",
+            CommandStatus::NotModelled => "not-modelled",
         }
     }
 }

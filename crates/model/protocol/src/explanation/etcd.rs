@@ -197,7 +197,7 @@ pub struct RangeSummary {
     /// Who wrote the revisions in the key's index, as far as the journal has them.
     pub writers: Vec<(i64, String)>,
     /// The first row returned.
-    pub row: Option<Row>,
+    pub row: Option<BucketRow>,
     /// For a list that took several requests: their number, and that of the keys that they returned together.
     pub pages: Option<(usize, usize)>,
     /// Whether the revision had been compacted.
@@ -208,7 +208,7 @@ pub struct RangeSummary {
 
 /// A row of etcd's key bucket.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Row {
+pub struct BucketRow {
     /// The key.
     pub key: String,
     /// The revision that created the key; 0 in a tombstone.
@@ -259,7 +259,7 @@ pub enum Effect {
         /// The revision.
         revision: i64,
         /// Its first row; `None` if the payload has been evicted.
-        row: Option<Row>,
+        row: Option<BucketRow>,
     },
     /// It changed no key, so the store stayed at this revision.
     Unchanged(i64),
@@ -271,7 +271,7 @@ pub enum Effect {
 
 impl Effect {
     /// Returns the first row that the entry wrote.
-    pub fn row(&self) -> Option<&Row> {
+    pub fn row(&self) -> Option<&BucketRow> {
         match self {
             Effect::Revision { row, .. } => row.as_ref(),
             Effect::Unchanged(_) | Effect::Compacted(_) | Effect::Failed => None,

@@ -18,10 +18,10 @@ mod value;
 pub use condition::{Condition, KMS_PLUGIN, ProcessHistory, Stall};
 pub use diff::{Comparison, Diff, DiffLine, LineKind};
 pub use etcd::{
-    CommitResult, Effect, Exchange, Lane, LaneRole, Node, NodeKind, RangeSummary, ReadIndexResult,
-    ReadIndexSummary, ReplicateSummary, Row, RpcSummary, Sequence, StoreSummary, Transaction, WatchCreated,
+    BucketRow, CommitResult, Effect, Exchange, Lane, LaneRole, Node, NodeKind, RangeSummary, ReadIndexResult,
+    ReadIndexSummary, ReplicateSummary, RpcSummary, Sequence, StoreSummary, Transaction, WatchCreated,
 };
-pub use outcome::{Action, Change, Failure, NoWrite, Object, Outcome, Source, Subject};
+pub use outcome::{ApiAction, Change, Failure, NoWrite, Object, Outcome, Source, Subject};
 pub use server::{
     Actor, AdmissionStep, AdmissionSummary, Body, CacheSummary, FieldError, KeySummary, NotifySummary,
     Receiver, Representation, RequestSummary, RespondSummary, ResponseBody, RouteSummary, Verdict, WriteKind,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Subject {
     /// An action on a Kubernetes object or collection.
-    Object(Action, Object),
+    Object(ApiAction, Object),
     /// A call to etcd.
     Etcd {
         /// `put`, `get`, `del` or `watch` if it has a key, and otherwise the gRPC method, such as `MemberList`.
@@ -26,7 +26,7 @@ impl Default for Subject {
 
 /// The meaning of an API verb on a resource or subresource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Action {
+pub enum ApiAction {
     /// Creates an object.
     Create,
     /// Replaces or patches an object, or its status or scale.

@@ -7,7 +7,7 @@ use crate::host::Op;
 
 use crate::host::Boot;
 use crate::view::{Breakpoint, Focus, Follow};
-use crate::{Command, Config, Input, Run, View, encode};
+use crate::{Command, Config, Input, Run, ViewCommand, encode};
 use serde::{Deserialize, Serialize};
 
 /// The response to [`Op::Status`].
@@ -97,8 +97,8 @@ impl PlainMessage {
             PlainMessage::Focus(focus) => return encode(&focus),
             PlainMessage::Input(input) => Command::Input(input),
             PlainMessage::Run(run) => Command::Run(run),
-            PlainMessage::Follow(follow) => Command::View(View::Follow(follow)),
-            PlainMessage::Breakpoints(list) => Command::View(View::Breakpoints(list)),
+            PlainMessage::Follow(follow) => Command::View(ViewCommand::Follow(follow)),
+            PlainMessage::Breakpoints(list) => Command::View(ViewCommand::Breakpoints(list)),
         })
     }
 }

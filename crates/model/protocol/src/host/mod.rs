@@ -17,7 +17,7 @@
 
 pub mod json;
 
-use crate::{Command, Config, Input, Mode, RunProgress, View};
+use crate::{Command, Config, Input, Mode, RunProgress, ViewCommand};
 use serde::{Deserialize, Serialize};
 
 /// Length in bytes of a response header.
@@ -61,7 +61,7 @@ pub enum Op {
     Job = 8,
     /// Starts to read a database file, in an instance without a cluster. Body: the file's size, u64, and a byte
     /// that is 1 if it is to be compared with the open one. This and the
-    /// next two operations return a [`crate::snapshot::Step`].
+    /// next two operations return a [`crate::snapshot::FileResponse`].
     SnapshotOpen = 9,
     /// Body: the bytes of the file that the last response wanted.
     SnapshotData = 10,
@@ -93,7 +93,7 @@ pub enum Op {
     Scenario = 21,
     /// Returns a [`json::Transcript`] of the events in the body of a response, for tests.
     Transcript = 22,
-    /// Like [`Op::Boot`], for a cluster on a copy of a backup. Body: a [`crate::snapshot::Step::Copied`].
+    /// Like [`Op::Boot`], for a cluster on a copy of a backup. Body: a [`crate::snapshot::FileResponse::Copied`].
     BootCopy = 23,
     /// Returns the JSON result file of an exercise that was never started, without running any of it. Body: postcard
     /// [`Boot`].
@@ -123,7 +123,7 @@ impl Op {
 pub enum CommandKind {
     /// A [`crate::Run`].
     Run = 0,
-    /// A [`View`] other than [`View::Follow`].
+    /// A [`ViewCommand`] other than [`ViewCommand::Follow`].
     View = 1,
     /// Selects the request to follow.
     Follow = 2,
@@ -149,7 +149,7 @@ pub enum CommandKind {
 pub fn describe(command: &Command) -> (CommandKind, &str) {
     let input = match command {
         Command::Run(_) => return (CommandKind::Run, ""),
-        Command::View(View::Follow(_)) => return (CommandKind::Follow, ""),
+        Command::View(ViewCommand::Follow(_)) => return (CommandKind::Follow, ""),
         Command::View(_) => return (CommandKind::View, ""),
         Command::Input(input) => input,
     };

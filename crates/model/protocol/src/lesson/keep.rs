@@ -1,6 +1,6 @@
 //! Keep conditions: what must stay true during a step, as the page displays it.
 
-use super::{Line, Position};
+use super::{Line, TimelinePosition};
 use crate::Input;
 use serde::{Deserialize, Serialize};
 
@@ -30,5 +30,5 @@ pub struct Loss {
     /// it happened in an earlier step, or by itself.
     pub inputs: Vec<Input>,
     /// The position to go back to: before `inputs`, or else at the start of the step in which it happened.
-    pub before: Position,
+    pub before: TimelinePosition,
 }

@@ -10,7 +10,7 @@ mod tab_names;
 pub use action::{Action, ActionKind, ActionStatus, Miss, Reading, SentRequest};
 pub use cluster_types::lesson::{LessonAction, Selection, SelectionKind};
 pub use keep::{Keep, KeepStatus, Loss};
-pub use selection::{Evidence, Mark, Part, Selected};
+pub use selection::{Evidence, EvidenceMark, Part, Selected};
 pub use tab_names::tabs;
 
 use crate::{Input, TraceId, ViewKind};
@@ -41,7 +41,7 @@ pub enum Variant {
 
 /// A moment of an attempt that the learner can return to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Position {
+pub struct TimelinePosition {
     /// The index of the last event that had run.
     pub event: u64,
     /// The number of inputs that had been applied.
@@ -50,7 +50,7 @@ pub struct Position {
 
 /// A span of formatted text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Run {
+pub enum Inline {
     Text(String),
     /// A command or its output, within a sentence.
     Code(String),
@@ -62,17 +62,20 @@ pub enum Run {
     Value(String),
 }
 
-impl Run {
+impl Inline {
     /// Returns the text without its formatting.
     pub fn text(&self) -> &str {
-        let (Run::Text(text) | Run::Code(text) | Run::Command(text) | Run::Term(text) | Run::Value(text)) =
-            self;
+        let (Inline::Text(text)
+        | Inline::Code(text)
+        | Inline::Command(text)
+        | Inline::Term(text)
+        | Inline::Value(text)) = self;
         text
     }
 }
 
 /// One sentence or short text.
-pub type Line = Vec<Run>;
+pub type Line = Vec<Inline>;
 
 /// The summary shown in the list of lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -212,7 +215,7 @@ pub struct Step {
     /// Whether the step is about a sequence of phases, writes or messages, which the learner can play again.
     pub is_sequence: bool,
     /// The position before the sequence that has just run, and the inputs that start it again.
-    pub replay: Option<(Position, Vec<Input>)>,
+    pub replay: Option<(TimelinePosition, Vec<Input>)>,
     /// A command that has kept terminal 1 busy for seconds, unless the step has offered it.
     pub blocking_command: Option<String>,
     /// The hints revealed for the current action.

@@ -31,12 +31,12 @@ pub struct Evidence {
     pub view: ViewSelection,
     /// In the order of [`super::SelectionKind::ALL`].
     pub selections: Vec<Selection>,
-    pub mark: Option<Mark>,
+    pub mark: Option<EvidenceMark>,
 }
 
 /// Evidence that cannot be selected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Mark {
+pub enum EvidenceMark {
     /// The last line of a terminal that contains this text.
     Output { terminal: TermId, text: String },
     /// A part of a view.

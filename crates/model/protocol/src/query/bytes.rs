@@ -64,7 +64,7 @@ pub struct Layer {
     /// The requested range of bytes.
     pub data: Vec<u8>,
     /// The ranges of the fields, sorted by start.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<FieldRange>,
     /// Named ranges: `prefix`, `iv`, `nonce`, `ciphertext`, `tag`, `key`, `value`, …
     pub parts: Vec<Part>,
     /// Cipher block size in bytes, or 0 if no block cipher mode is used.
@@ -79,7 +79,7 @@ pub struct Layer {
 
 /// The byte range `start..end` of a field in a layer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Mark {
+pub struct FieldRange {
     /// Index into [`Value::fields`] or [`super::StageDetail::fields`].
     pub field: u32,
     pub start: u32,
@@ -87,7 +87,7 @@ pub struct Mark {
     pub role: Role,
 }
 
-/// How the bytes of a [`Mark`] belong to its field.
+/// How the bytes of a [`FieldRange`] belong to its field.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Role {
     /// The value's own bytes.
@@ -147,7 +147,7 @@ pub struct Value {
     /// The first protobuf fields that the schema lacks, as in `spec #99`. The YAML does not have them.
     pub unknown_fields: Vec<String>,
     /// For a stored value: the stages that decode it, up to the one that failed.
-    pub steps: Vec<Step>,
+    pub steps: Vec<DecodeStep>,
     /// For a completed write that has since been overwritten: the key and the newer revision.
     pub newer: Option<(Vec<u8>, i64)>,
     /// For a stored object: the kubectl command that reads it from etcd.
@@ -208,7 +208,7 @@ pub enum TamperEffect {
 
 /// The result of one decoding stage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Step {
+pub struct DecodeStep {
     /// The stage of the decoder.
     pub stage: DecodeStage,
     /// `hexdump -C`, `k8s:enc:aescbc:v1:key1:`, `v1 Pod`, …

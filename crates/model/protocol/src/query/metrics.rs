@@ -125,7 +125,7 @@ pub struct Metrics {
     /// Without those of a program that the cluster does not have.
     pub series: Vec<Series>,
     /// Oldest first.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<MetricEvent>,
     /// The lowest quota of the running members, in bytes.
     pub quota: Option<u64>,
     /// Set while the tab's metric of objects by resource has not counted any: kube-apiserver's first count precedes
@@ -166,15 +166,15 @@ pub enum Subject {
 
 /// An event on the time axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Mark {
+pub struct MetricEvent {
     /// Virtual ns of the first sample that shows the event, which is up to a second after it.
     pub time: u64,
-    pub kind: MarkKind,
+    pub kind: MetricEventKind,
 }
 
-/// The type of a [`Mark`].
+/// The type of a [`MetricEvent`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum MarkKind {
+pub enum MetricEventKind {
     /// A member became the leader of a new term.
     Election,
     /// The compacted revision advanced.

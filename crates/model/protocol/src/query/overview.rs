@@ -122,7 +122,7 @@ pub struct ResponseStatus {
 
 /// A row of the request list.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Request {
+pub struct TracedRequest {
     /// The ID to use in [`super::PathQuery`].
     pub trace: TraceId,
     /// The sender.
@@ -153,7 +153,7 @@ pub struct Request {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Path {
     /// The request and its progress.
-    pub request: Request,
+    pub request: TracedRequest,
     /// The spans in start order. A stage has one for each attempt, member or watcher.
     pub spans: Vec<StageSpan>,
     /// The spans to step through.
@@ -197,7 +197,7 @@ impl Path {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct WatchEvent {
     /// The write.
-    pub request: Request,
+    pub request: TracedRequest,
     /// The span that sent the event to this watch.
     pub span: SpanId,
 }

@@ -220,14 +220,14 @@ pub struct Page {
     pub children: Vec<u64>,
     /// The rows of the `key` bucket in this page, in revision order. They are in the root page while the bucket is
     /// inline.
-    pub rows: Vec<Row>,
+    pub rows: Vec<RevisionRow>,
     /// The keys of a leaf of another bucket, or the names of the buckets in the root bucket.
     pub other_keys: Vec<Vec<u8>>,
 }
 
 /// One revision of a key.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Row {
+pub struct RevisionRow {
     pub key: Vec<u8>,
     /// The main revision.
     pub revision: i64,

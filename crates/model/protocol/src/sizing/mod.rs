@@ -12,8 +12,8 @@ mod report;
 pub use parameters::{Limit, OutOfRange, Parameter, Parameters, Tier};
 pub use plan::{MEMORY_LIMIT, Plan};
 pub use report::{
-    Latency, Mark, MarkKind, Measured, Projected, Projection, Quoted, Recommendation, Report, Resource,
-    ResourceUsage, SAMPLE_SECONDS, Sample, Term,
+    Latency, Measured, Projected, Projection, Quoted, Recommendation, Report, Resource, ResourceUsage,
+    SAMPLE_SECONDS, Sample, SizingEvent, SizingEventKind, Term,
 };
 
 use serde::{Deserialize, Serialize};

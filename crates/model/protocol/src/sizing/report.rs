@@ -1,6 +1,6 @@
 //! The result of a run, with its measured, projected and quoted figures kept apart.
 
-use super::{Parameters, Plan, Tier};
+use super::{Parameters, Tier};
 use serde::{Deserialize, Serialize};
 
 /// Virtual seconds between two samples.
@@ -52,7 +52,7 @@ pub struct Measured {
     pub samples: Vec<Sample>,
     /// Sizes at the end, and rates and latencies over the whole measurement.
     pub summary: Sample,
-    pub marks: Vec<Mark>,
+    pub marks: Vec<SizingEvent>,
     /// The resources that have objects.
     pub resources: Vec<ResourceUsage>,
     /// Objects that could not be created before the measurement, as when they exceed the quota.
@@ -100,16 +100,16 @@ pub struct Latency {
 
 /// An event on the time axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Mark {
+pub struct SizingEvent {
     /// As in [`Sample::seconds`]; 0 if it happened while the objects were created.
     pub seconds: u32,
-    pub kind: MarkKind,
+    pub kind: SizingEventKind,
 }
 
-/// What a [`Mark`] stands for.
+/// What a [`SizingEvent`] stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum MarkKind {
+pub enum SizingEventKind {
     /// A member became the leader.
     Election,
     Compaction,

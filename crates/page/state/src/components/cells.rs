@@ -69,7 +69,7 @@ pub fn field_at(layer: &Layer, fields: &[Field], byte: usize) -> Option<Rc<str>>
 mod tests {
     use super::*;
     use crate::highlight::HighlightAction;
-    use protocol::query::{Mark, Origin};
+    use protocol::query::{FieldRange, Origin};
 
     fn layer() -> (Vec<Field>, Layer) {
         let field = |path: &str, depth, leaf| Field {
@@ -80,7 +80,7 @@ mod tests {
             ..Field::default()
         };
         let fields = vec![field("spec", 0, false), field("spec.image", 1, true)];
-        let mark = |field, start, end, role| Mark { field, start, end, role };
+        let mark = |field, start, end, role| FieldRange { field, start, end, role };
         let marks = vec![
             mark(0, 0, 2, Role::Tag),
             mark(0, 2, 9, Role::Value),

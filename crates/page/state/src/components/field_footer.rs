@@ -49,13 +49,13 @@ pub fn neighbour(value: &Value, path: Option<&str>, by: i32) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::query::{Mark, Origin};
+    use protocol::query::{FieldRange, Origin};
 
     #[test]
     fn ranges_are_those_of_the_stored_json_not_of_the_yaml_beside_it() {
         let layer = |form, start, end| Layer {
             form,
-            marks: vec![Mark { field: 0, start, end, role: Role::Value }],
+            marks: vec![FieldRange { field: 0, start, end, role: Role::Value }],
             ..Layer::default()
         };
         let layers = vec![layer(Form::Yaml, 6, 9), layer(Form::Json, 8, 13)];
@@ -66,7 +66,7 @@ mod tests {
     fn a_text_has_its_leaves_in_its_own_order() {
         let field = |path: &str, leaf| Field { path: path.into(), leaf, ..Field::default() };
         let fields = [field("spec", false), field("spec.b", true), field("spec.a", true)];
-        let mark = |field, start| Mark { field, start, end: start + 1, role: Role::Value };
+        let mark = |field, start| FieldRange { field, start, end: start + 1, role: Role::Value };
         let marks = vec![mark(0, 8), mark(1, 18), mark(2, 11)];
         let text = Layer { data: b"spec:\n  a: 1\n  b: 2\n".to_vec(), marks, ..Layer::default() };
         assert_eq!(paths_in(&text, &fields), ["spec.a", "spec.b"]);

@@ -67,15 +67,15 @@ pub fn lines(layer: &Layer, fields: &[Field]) -> Vec<Ptr<Vec<Piece>>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::query::Mark;
+    use protocol::query::FieldRange;
 
     #[test]
     fn a_text_is_cut_at_its_fields_and_lines() {
         let fields = [Field { path: "kind".into(), leaf: true, ..Field::default() }];
         let data = b"kind: Pod\nspec:\n".to_vec();
         let marks = vec![
-            Mark { field: 0, start: 0, end: 4, role: Role::Tag },
-            Mark { field: 0, start: 6, end: 9, role: Role::Value },
+            FieldRange { field: 0, start: 0, end: 4, role: Role::Tag },
+            FieldRange { field: 0, start: 6, end: 9, role: Role::Value },
         ];
         let layer = Layer { total: 16, data, marks, ..Layer::default() };
         let lines = lines(&layer, &fields);

@@ -117,7 +117,7 @@ fn the_request_that_a_link_names_stays() {
 #[test]
 fn a_command_that_prepares_an_example_is_not_followed() {
     let mut view = view();
-    let start = scenario::Position::start(ScenarioId::Example(Example::Deployment), 1, "");
+    let start = scenario::ScenarioPosition::start(ScenarioId::Example(Example::Deployment), 1, "");
     ScenarioAction::Start(start).apply(&mut view.cluster.scenario);
     assert_eq!(Candidate::of(&finished(RUNNING), &view).decide(shown(Some(7)), None), Dismiss);
 }
@@ -178,8 +178,11 @@ fn the_cluster_resumes_if_the_awaited_command_ends_without_a_request() {
 
 #[test]
 fn selecting_a_server_shows_the_latest_request_to_it() {
-    let request =
-        |(trace, server): (_, &str)| Request { trace, server: Some(server.into()), ..Request::default() };
+    let request = |(trace, server): (_, &str)| TracedRequest {
+        trace,
+        server: Some(server.into()),
+        ..TracedRequest::default()
+    };
     let requests = [(8, "a"), (7, "a"), (6, "b"), (5, "b")].map(request);
     let mut shown = path(&GET, None);
     shown.request = requests[1].clone();

@@ -12,8 +12,8 @@
 use std::rc::Rc;
 
 use protocol::lesson::{
-    ActionKind, CacheTab, Evidence, Mark, Part, RaftTab, SelectionKind, Step, StorageTab, ViewSelection,
-    ViewTab,
+    ActionKind, CacheTab, Evidence, EvidenceMark, Part, RaftTab, SelectionKind, Step, StorageTab,
+    ViewSelection, ViewTab,
 };
 use protocol::worker::ClusterKind;
 use protocol::{Input, ViewKind};
@@ -161,7 +161,7 @@ impl ViewParts {
             !evidence.selections.is_empty()
                 || matches!(
                     evidence.mark,
-                    Some(Mark::Part(Causes | Commit | Counts | Window | Read | Listing | Previews))
+                    Some(EvidenceMark::Part(Causes | Commit | Counts | Window | Read | Listing | Previews))
                 )
         };
         ViewParts {

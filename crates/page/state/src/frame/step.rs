@@ -1,8 +1,8 @@
 //! What the lesson panel shows: the step being read, its one button, and the outcome at the end.
 
 use protocol::lesson::{
-    Action, ActionKind, ActionStatus, Evidence, Lesson, LessonAction, Mark, Miss, OverviewTab, Part,
-    Position, SelectionKind, Step, ViewTab,
+    Action, ActionKind, ActionStatus, Evidence, EvidenceMark, Lesson, LessonAction, Miss, OverviewTab, Part,
+    SelectionKind, Step, TimelinePosition, ViewTab,
 };
 use protocol::teach::FirstTry;
 use protocol::{Input, TermId, ViewKind};
@@ -33,7 +33,7 @@ pub fn viewed_action(step: &Step) -> Option<usize> {
 }
 
 /// Returns the index of the step that an attempt is at in an earlier position.
-pub fn step_at(lesson: &Lesson, position: Position) -> usize {
+pub fn step_at(lesson: &Lesson, position: TimelinePosition) -> usize {
     let has_started = |step: &Step| (step.event, step.inputs) <= (position.event, position.inputs);
     lesson.steps.iter().rposition(has_started).unwrap_or(0)
 }
@@ -41,7 +41,7 @@ pub fn step_at(lesson: &Lesson, position: Position) -> usize {
 /// Returns what a step needs of the frame.
 pub fn needs(step: &Step) -> LessonNeeds {
     let any = |test: fn(&ActionKind) -> bool| step.actions.iter().any(|action| test(&action.kind));
-    let in_terminal = matches!(step.evidence, Some(Evidence { mark: Some(Mark::Output { .. }), .. }));
+    let in_terminal = matches!(step.evidence, Some(Evidence { mark: Some(EvidenceMark::Output { .. }), .. }));
     let current = step.current().map(|(_, action)| &action.kind);
     let selects = match (current, &step.evidence) {
         (Some(ActionKind::Find(kind)), _) => Some(*kind),
@@ -100,7 +100,7 @@ pub fn has_progress(step: &Step) -> bool {
 /// Reports whether a step's evidence is a sizing run that is in progress or was cancelled. Its conclusion waits for
 /// the result, but not for that of a run that has failed.
 pub fn is_measuring(step: &Step, view: &View) -> bool {
-    matches!(step.evidence, Some(Evidence { mark: Some(Mark::Part(Part::Conclusion)), .. }))
+    matches!(step.evidence, Some(Evidence { mark: Some(EvidenceMark::Part(Part::Conclusion)), .. }))
         && view.sizing.shown().is_some_and(|run| {
             matches!(run.status, RunStatus::Running(_) | RunStatus::Interrupted(Interruption::Cancelled, _))
         })
@@ -114,14 +114,14 @@ pub fn evidence_tab(step: &Step) -> Option<Tab> {
 /// Like [`evidence_tab`], for any evidence.
 pub fn tab_of(evidence: &Evidence) -> Option<Tab> {
     match evidence.mark.as_ref()? {
-        Mark::Output { terminal, .. } => Some(Tab::Terminal(*terminal)),
-        Mark::Part(_) => None,
+        EvidenceMark::Output { terminal, .. } => Some(Tab::Terminal(*terminal)),
+        EvidenceMark::Part(_) => None,
     }
 }
 
 /// Reports whether the drawer is open in a window of this size. It gives way to what needs its height.
 pub fn opens_drawer(step: &Step, (width, height): (i32, i32)) -> bool {
-    let is_large = |evidence: &Evidence| evidence.mark != Some(Mark::Part(Part::Picture));
+    let is_large = |evidence: &Evidence| evidence.mark != Some(EvidenceMark::Part(Part::Picture));
     let is_needed_by_evidence = width < NARROW && step.evidence.as_ref().is_some_and(is_large);
     // The output of the command that ends a step has only just appeared.
     let has_new_output = step.is_complete
@@ -200,7 +200,7 @@ impl Offer {
 #[derive(Clone, Debug, PartialEq)]
 pub enum StepReplay {
     /// By going back to this position and sending these inputs again.
-    Rerun(Position, Vec<Input>),
+    Rerun(TimelinePosition, Vec<Input>),
     /// By playing the request or the writes on screen from their start.
     Playback,
 }
@@ -300,15 +300,15 @@ mod tests {
             let evidence = Evidence { mark: Some(mark), ..Evidence::default() };
             opens_drawer(&Step { evidence: Some(evidence), ..Step::default() }, (width, 844))
         };
-        assert_eq!([390, 1366].map(|width| open(Mark::Part(Part::Diff), width)), [false, true]);
-        assert!(!open(Mark::Part(Part::Read), 390) && open(Mark::Part(Part::Picture), 390));
-        assert!(open(Mark::Output { terminal: 1, text: "a".into() }, 390));
+        assert_eq!([390, 1366].map(|width| open(EvidenceMark::Part(Part::Diff), width)), [false, true]);
+        assert!(!open(EvidenceMark::Part(Part::Read), 390) && open(EvidenceMark::Part(Part::Picture), 390));
+        assert!(open(EvidenceMark::Output { terminal: 1, text: "a".into() }, 390));
     }
 
     #[test]
     fn a_conclusion_waits_for_a_cancelled_run_but_not_for_a_failed_one() {
         use crate::views::sizing::SizingAction;
-        let evidence = Evidence { mark: Some(Mark::Part(Part::Conclusion)), ..Evidence::default() };
+        let evidence = Evidence { mark: Some(EvidenceMark::Part(Part::Conclusion)), ..Evidence::default() };
         let step = Step { evidence: Some(evidence), ..Step::default() };
         for (end, waits) in [(Interruption::Cancelled, true), (Interruption::OutOfMemory { bytes: 1 }, false)]
         {

@@ -1,7 +1,7 @@
 //! Acts on the whole cluster: replaces, shares and repairs it, and injects faults.
 
 use protocol::host::Boot;
-use protocol::query::Request as TracedRequest;
+use protocol::query::TracedRequest;
 use protocol::scenario::ScenarioId;
 use protocol::worker::Request;
 use protocol::{Config, Fault, Input, Run, Tamper, ViewKind, WorkloadAction};

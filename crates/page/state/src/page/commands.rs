@@ -94,7 +94,7 @@ impl Page {
             }
             CommandIntent::CancelEdit => self.end_edit(false),
             CommandIntent::Suggest(text, at) => {
-                self.send(protocol::View::Suggest { request_id: 0, text, at })
+                self.send(protocol::ViewCommand::Suggest { request_id: 0, text, at })
             }
         }
     }

@@ -221,7 +221,7 @@ impl Page {
             let lost =
                 editor.sent.as_ref().filter(|_| session.timeline.epoch != before.session.timeline.epoch);
             if let Some(draft) = edited.or(lost) {
-                self.send(protocol::View::Draft { text: draft.text.clone(), step: draft.step });
+                self.send(protocol::ViewCommand::Draft { text: draft.text.clone(), step: draft.step });
                 self.change_view(ViewAction::LessonStep(Some((draft.id.clone(), draft.step))));
                 self.editor_mut().sent = Some(draft.clone());
             }

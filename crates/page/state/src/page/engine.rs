@@ -1,6 +1,6 @@
 //! Keeps the engine's settings, and the documents that its commands wait for, consistent with the view.
 
-use protocol::View as Command;
+use protocol::ViewCommand;
 use protocol::view::Follow;
 
 use super::{Before, Page};
@@ -16,19 +16,19 @@ impl Page {
         let (now, old) = (self.view.clone(), &before.view);
         let is_lost = self.session.timeline.epoch != before.session.timeline.epoch;
         if now.bytes.input.number > 0 && (is_lost || now.bytes.input.number != old.bytes.input.number) {
-            self.send(Command::SetDecoderInput { data: now.bytes.input.data.to_vec() });
+            self.send(ViewCommand::SetDecoderInput { data: now.bytes.input.data.to_vec() });
         }
         if let Some(trace) = self.session.following.trace.filter(|_| is_lost) {
-            self.send(Command::Follow(Follow::Trace(trace)));
+            self.send(ViewCommand::Follow(Follow::Trace(trace)));
         }
         if is_lost || now.cluster.breakpoints != old.cluster.breakpoints {
-            self.send(Command::Breakpoints(now.cluster.breakpoints.clone()));
+            self.send(ViewCommand::Breakpoints(now.cluster.breakpoints.clone()));
         }
         if is_lost || now.cluster.api_server != old.cluster.api_server {
-            self.send(Command::SelectApiServer(now.cluster.api_server));
+            self.send(ViewCommand::SelectApiServer(now.cluster.api_server));
         }
         if is_lost || now.editor.doc.text != old.editor.doc.text {
-            self.send(Command::Check { request_id: 0, text: now.editor.doc.text.to_string() });
+            self.send(ViewCommand::Check { request_id: 0, text: now.editor.doc.text.to_string() });
         }
     }
 

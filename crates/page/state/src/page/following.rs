@@ -3,7 +3,7 @@
 use std::mem;
 
 use protocol::explanation::changes::Scope;
-use protocol::explanation::command::Mark;
+use protocol::explanation::command::CommandStatus;
 use protocol::query::{ShownCommand, Written};
 use protocol::view::Follow;
 use protocol::{Input, Run, RunId, TraceId, ViewKind};
@@ -49,7 +49,7 @@ fn resource(Session { path, .. }: &Session) -> (TraceId, Option<&String>, Option
 /// Returns the command on screen, the file that it has read, and whether it has succeeded.
 fn file(session: &Session) -> Option<(RunId, &String, bool)> {
     let command = session.shown_command()?;
-    Some((command.run, command.file.as_ref()?, command.mark == Mark::Success))
+    Some((command.run, command.file.as_ref()?, command.mark == CommandStatus::Success))
 }
 
 /// Reports whether [`Session::path`] is that of the last write, for Bytes, although a later request is followed.
@@ -117,7 +117,7 @@ impl Page {
             _ => return,
         };
         self.change_stepper(position);
-        self.send(protocol::View::Follow(trace.map_or(Follow::Nothing, Follow::Trace)));
+        self.send(protocol::ViewCommand::Follow(trace.map_or(Follow::Nothing, Follow::Trace)));
     }
 
     /// Gives Raft's detail to a write that the user makes while a member is selected.

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use protocol::explanation::changes::Scope;
 use protocol::lesson::{
-    ActionKind, ActionStatus, Evidence, Lesson, LessonAction, Mark, Part, Position, Selection, Step,
-    ViewSelection, ViewTab,
+    ActionKind, ActionStatus, Evidence, EvidenceMark, Lesson, LessonAction, Part, Selection, Step,
+    TimelinePosition, ViewSelection, ViewTab,
 };
 use protocol::query::Stride;
 use protocol::view::Breakpoint;
@@ -44,7 +44,7 @@ pub enum LessonIntent {
     /// Returns to the start of the step.
     Restart,
     /// Undoes what followed a moment of the attempt, and turns to its step.
-    GoBack(Position),
+    GoBack(TimelinePosition),
     /// Shows the step's sequence again.
     Replay(StepReplay),
     /// Does what the button of the current action offers.
@@ -114,8 +114,9 @@ impl Page {
                 Rc::make_mut(&mut self.view).cluster.step_showings += 1;
             }
             LessonIntent::Restart => {
-                step.into_iter()
-                    .for_each(|step| self.undo_to(Position { event: step.event, inputs: step.inputs }));
+                step.into_iter().for_each(|step| {
+                    self.undo_to(TimelinePosition { event: step.event, inputs: step.inputs })
+                });
                 self.lesson_waits.is_restarting = true;
                 self.show_restarted(step);
             }
@@ -171,7 +172,7 @@ impl Page {
         self.run(Run::Go { speed });
     }
 
-    fn undo_to(&mut self, Position { event, inputs }: Position) {
+    fn undo_to(&mut self, TimelinePosition { event, inputs }: TimelinePosition) {
         self.post(Request::Undo { event, inputs });
         self.run(Run::Go { speed: 1000 });
     }
@@ -260,7 +261,7 @@ impl Page {
         views.into_iter().for_each(|view| self.open_view(view, &[]));
         if let Some(evidence) = evidence {
             self.open_view(&evidence.view, &evidence.selections);
-            if evidence.mark == Some(Mark::Part(Part::Conclusion)) {
+            if evidence.mark == Some(EvidenceMark::Part(Part::Conclusion)) {
                 self.change_view(ViewAction::Sizing(SizingAction::EnsureRun));
             }
         }

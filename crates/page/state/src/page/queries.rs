@@ -6,7 +6,7 @@ use protocol::query::{
     QueryResult, ReplicationQuery, ScenarioQuery,
 };
 use protocol::scenario::State;
-use protocol::{SubscriptionId, View as Command, ViewKind};
+use protocol::{SubscriptionId, ViewCommand, ViewKind};
 
 use super::{Before, Effect, Page};
 use crate::following::command::Followed;
@@ -62,10 +62,10 @@ impl Page {
             (wanted(&self.session, &self.view), std::mem::take(&mut self.subscriptions.current));
         let is_lost = self.session.timeline.epoch != before.session.timeline.epoch;
         if is_lost {
-            self.send(Command::UnsubscribeAll);
+            self.send(ViewCommand::UnsubscribeAll);
         }
         for (id, _) in earlier.extract_if(.., |(_, query)| !wanted.contains(query)) {
-            self.send(Command::Unsubscribe { id });
+            self.send(ViewCommand::Unsubscribe { id });
         }
         for query in wanted {
             let known = earlier.iter().find(|(_, other)| *other == query).map(|(id, _)| *id);
@@ -74,7 +74,7 @@ impl Page {
                 SubscriptionId(FIRST_ID + self.subscriptions.count)
             });
             if is_lost || known.is_none() {
-                self.send(Command::Subscribe { id, query: query.clone() });
+                self.send(ViewCommand::Subscribe { id, query: query.clone() });
             }
             self.subscriptions.current.push((id, query));
         }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::scenario::{Example, Position, ScenarioId, State, Turn};
+use protocol::scenario::{Example, ScenarioId, ScenarioPosition, State, Turn};
 use protocol::{Input, Run};
 
 use super::commands::Pace;
@@ -20,7 +20,7 @@ impl Page {
         if self.session.is_rewound() {
             self.return_to_now();
         }
-        let position = Position::start(scenario, terminal, &self.server().name);
+        let position = ScenarioPosition::start(scenario, terminal, &self.server().name);
         self.change_view(ViewAction::Scenario(ScenarioAction::Start(position)));
     }
 

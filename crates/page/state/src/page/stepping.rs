@@ -357,6 +357,6 @@ impl Page {
     /// Makes the engine follow the next request of a terminal.
     pub(super) fn await_command(&mut self, term: TermId) {
         self.change_session(SessionAction::Follow(None));
-        self.send(protocol::View::Follow(Follow::NextCommand(term)));
+        self.send(protocol::ViewCommand::Follow(Follow::NextCommand(term)));
     }
 }

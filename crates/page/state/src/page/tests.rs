@@ -30,7 +30,7 @@ use crate::views::keys::KeysAction;
 const GO: Effect = Effect::Send(Command::Run(Run::Go { speed: 1000 }));
 
 fn follow(trace: u64) -> Effect {
-    Effect::Send(Command::View(protocol::View::Follow(Follow::Trace(trace))))
+    Effect::Send(Command::View(protocol::ViewCommand::Follow(Follow::Trace(trace))))
 }
 
 fn input(input: Input) -> Effect {
@@ -48,7 +48,7 @@ fn loading() -> Page {
 /// Reports whether an effect only keeps the engine's subscriptions and settings, or the screens, up to date.
 fn is_routine(effect: &Effect) -> bool {
     match effect {
-        Effect::Send(Command::View(command)) => !matches!(command, protocol::View::Follow(_)),
+        Effect::Send(Command::View(command)) => !matches!(command, protocol::ViewCommand::Follow(_)),
         Effect::Terminals(effect) => !matches!(effect, TerminalEffect::Prompt(_) | TerminalEffect::Type(..)),
         _ => false,
     }
@@ -300,7 +300,7 @@ fn keys_shows_the_latest_revision_once_the_cluster_is_rewound_to_the_one_being_r
 fn settings_are_sent_when_they_change_and_whenever_the_engine_has_lost_them() {
     let selected = |page: &mut Page, message: Message| {
         update(page, message).into_iter().find_map(|effect| match effect {
-            Effect::Send(Command::View(protocol::View::SelectApiServer(index))) => Some(index),
+            Effect::Send(Command::View(protocol::ViewCommand::SelectApiServer(index))) => Some(index),
             _ => None,
         })
     };

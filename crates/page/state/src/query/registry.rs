@@ -8,7 +8,7 @@ use std::mem;
 use std::rc::Rc;
 
 use protocol::query::{AnyQuery, Query, QueryResult, Source, ValueQuery};
-use protocol::{SubscriptionId, View as Command, snapshot};
+use protocol::{SubscriptionId, ViewCommand, snapshot};
 
 use super::{Erased, QueryState};
 use crate::ptr::Ptr;
@@ -28,7 +28,7 @@ pub enum QueryOrigin {
 #[derive(Debug, PartialEq)]
 pub enum Outgoing {
     /// For the cluster's engine.
-    Cluster(Command),
+    Cluster(ViewCommand),
     /// For the worker of the open file.
     File(snapshot::Request),
 }
@@ -198,7 +198,7 @@ impl Registry {
         self.subscriptions.retain(|&id, subscription| {
             let observed = self.observers.values().any(|observer| observer.subscription == Some(id));
             if !observed && subscription.origin == QueryOrigin::Cluster {
-                messages.push(Outgoing::Cluster(Command::Unsubscribe { id }));
+                messages.push(Outgoing::Cluster(ViewCommand::Unsubscribe { id }));
             }
             observed
         });
@@ -206,7 +206,7 @@ impl Registry {
             let query = subscription.query.clone();
             messages.push(match subscription.origin {
                 QueryOrigin::Cluster if self.context.has_cluster => {
-                    Outgoing::Cluster(Command::Subscribe { id, query })
+                    Outgoing::Cluster(ViewCommand::Subscribe { id, query })
                 }
                 QueryOrigin::File if self.file_query.is_none() => {
                     self.file_query = Some(id);

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::ViewKind;
 use protocol::backup::{Baseline, ExportReport};
 use protocol::lesson::StorageTab;
-use protocol::snapshot::{Checksum, FileInfo, Marks, Refusal};
+use protocol::snapshot::{Checksum, ExportMarks, FileInfo, Refusal};
 
 use crate::view::View;
 use crate::views::bytes::Subject;
@@ -42,7 +42,7 @@ pub struct Comparison {
     /// Whether the values of Secrets are shown.
     pub shows_secrets: bool,
     /// The objects to export.
-    pub marks: Rc<Marks>,
+    pub marks: Rc<ExportMarks>,
 }
 
 /// What the bar says about a request that takes a while.
@@ -121,7 +121,7 @@ pub enum SnapshotAction {
     /// Sets [`Comparison::shows_secrets`].
     ShowSecrets(bool),
     /// Sets [`Comparison::marks`].
-    Mark(Marks),
+    Mark(ExportMarks),
     /// Sets [`Snapshot::exports_as_stored`].
     ExportAsStored(bool),
     /// Sets [`Snapshot::work`].

@@ -1,7 +1,7 @@
 //! Store: the new row, the transaction that created it, and the key's revisions.
 
 use i18n::{T, msg, num, say};
-use protocol::explanation::{Row, StoreSummary, Transaction};
+use protocol::explanation::{BucketRow, StoreSummary, Transaction};
 use trace::{Phase, TxnKind};
 use yew::prelude::*;
 
@@ -31,7 +31,7 @@ pub fn store(followed: Followed, store: &StoreSummary) -> Html {
 }
 
 /// Renders a row of the database, which is the first of `1 + more`. A read can leave out its value.
-pub fn row(followed: Followed, phase: Phase, row: &Row, more: usize, has_value: bool) -> Html {
+pub fn row(followed: Followed, phase: Phase, row: &BucketRow, more: usize, has_value: bool) -> Html {
     let (t, caption) = (followed.t, followed.t.s(msg::CODEC_VALUE));
     let bytes = size(t, row.value_bytes);
     let value = match followed.within(phase, caption) {
@@ -72,7 +72,7 @@ fn transaction(txn: &Transaction) -> Html {
     }
 }
 
-fn key_index(t: T, row: &Row, history: &[Option<i64>]) -> Html {
+fn key_index(t: T, row: &BucketRow, history: &[Option<i64>]) -> Html {
     let revision = |revision: &Option<i64>| match *revision {
         None => html! { <span>{ "…" }</span> },
         Some(n) if n != row.mod_revision => html! { <span class="revision">{ n }</span> },

@@ -13,7 +13,7 @@ use cluster::World;
 use metrics::Kind;
 use protocol::lesson::MetricsTab;
 use protocol::query::metrics::{
-    METRICS, Mark, MarkKind, Metrics, Program, STORAGE_SIZE, Series, Subject, TimeRange,
+    METRICS, MetricEvent, MetricEventKind, Metrics, Program, STORAGE_SIZE, Series, Subject, TimeRange,
 };
 use sample::{Sample, Value};
 use sim::{Duration, Time};
@@ -35,7 +35,7 @@ pub struct History {
     /// `all` has one of this many samples.
     stride: u32,
     taken: u64,
-    marks: VecDeque<Mark>,
+    marks: VecDeque<MetricEvent>,
     /// The term of the latest leader and the compacted revision, at the last sample that had them.
     term: Option<u64>,
     compacted: Option<i64>,
@@ -104,11 +104,11 @@ impl History {
                 .any(|member| defragmentations(sample, member) > defragmentations(previous, member))
         });
         for (happened, kind) in [
-            (elected, MarkKind::Election),
-            (compaction, MarkKind::Compaction),
-            (defragmented, MarkKind::Defragmentation),
+            (elected, MetricEventKind::Election),
+            (compaction, MetricEventKind::Compaction),
+            (defragmented, MetricEventKind::Defragmentation),
         ] {
-            self.marks.extend(happened.then_some(Mark { time: sample.time.0, kind }));
+            self.marks.extend(happened.then_some(MetricEvent { time: sample.time.0, kind }));
         }
         self.marks.drain(..self.marks.len().saturating_sub(MAX_MARKS));
     }

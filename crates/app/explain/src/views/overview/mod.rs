@@ -13,10 +13,10 @@ use inspect::layers::{self, Fields};
 use inspect::provenance::Provenance;
 use inspect::{encodings, indent};
 use protocol::explanation::Explanation;
-use protocol::explanation::command::{CommandExplanation, CommandLine, Mark};
+use protocol::explanation::command::{CommandExplanation, CommandLine, CommandStatus};
 use protocol::query::{
-    ClientFilter, Held, Now, Path, Request, RequestStep, ShownCommand, StageDetail, StageSpan, Steps,
-    WatchEvent, Writer, Written,
+    ClientFilter, Held, Now, Path, ShownCommand, StageDetail, StageSpan, Steps, TracedRequest, WatchEvent,
+    Writer, Written,
 };
 use sim::{Command, Duration, ProgramRun, RunStatus, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::{LazyCell, RefCell};
@@ -49,7 +49,8 @@ impl RequestCache {
     fn headline(&self, world: &World, run: &ProgramRun) -> Rc<CommandExplanation> {
         let version = (run.id(), run.notes().len(), run.status.get(), crate::store::Version::of(world));
         let mut cached = self.headlines.borrow_mut();
-        if let Some((_, e)) = cached.iter().find(|(at, e)| *at == version && e.mark != Mark::Running) {
+        if let Some((_, e)) = cached.iter().find(|(at, e)| *at == version && e.mark != CommandStatus::Running)
+        {
             return e.clone();
         }
         let e = Rc::new(command::explain(world, run, 0, &self.summaries));
@@ -84,7 +85,7 @@ pub struct RequestQueries<'a> {
 impl RequestQueries<'_> {
     /// Lists requests, newest first. Lease renewals and discovery are omitted because they would crowd out
     /// everything else.
-    pub fn requests(&self, count: u16, writes_only: bool, clients: ClientFilter) -> Vec<Request> {
+    pub fn requests(&self, count: u16, writes_only: bool, clients: ClientFilter) -> Vec<TracedRequest> {
         let recorder = self.world.sim().trace();
         let waiting = recorder.waiting();
         let matches = |t: &&TraceRecord| {
@@ -339,8 +340,8 @@ fn written(t: &TraceRecord) -> Option<Written> {
     Some(Written { key: row.key.to_vec(), revision: (row.version > 0).then_some(row.mod_revision) })
 }
 
-fn request_row(t: &TraceRecord, waiting: &[(TraceId, Stage)]) -> Request {
-    Request {
+fn request_row(t: &TraceRecord, waiting: &[(TraceId, Stage)]) -> TracedRequest {
+    TracedRequest {
         trace: t.id.0,
         client: t.client.clone(),
         run: t.run.as_ref().and_then(|run| run.id()),

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use cluster::World;
-use protocol::query::raft::{Delivery, HoldRule, Meaning, Message, Messages, Refusal};
+use protocol::query::raft::{HoldRule, Meaning, Message, MessageStatus, Messages, Refusal};
 use sim::{DeliveryStatus, Time, TraceRecord};
 use trace::Stage;
 use wire::Message as _;
@@ -24,10 +24,10 @@ fn message(
         kind: kind.to_owned(),
         sent: sent.0,
         delivery: match status {
-            DeliveryStatus::Arrives(at) => Delivery::Arrives(at.0),
-            DeliveryStatus::Lost => Delivery::Lost,
-            DeliveryStatus::Held => Delivery::Held,
-            DeliveryStatus::Dropped => Delivery::Dropped,
+            DeliveryStatus::Arrives(at) => MessageStatus::Arrives(at.0),
+            DeliveryStatus::Lost => MessageStatus::Lost,
+            DeliveryStatus::Held => MessageStatus::Held,
+            DeliveryStatus::Dropped => MessageStatus::Dropped,
         },
         term: m.term,
         index: m.snapshot.as_ref().map_or(m.index, |snapshot| snapshot.metadata.index),

@@ -2,7 +2,7 @@
 
 use super::{FINALIZER, OUTDATED, Scene, assert_explains, bare};
 use i18n::{Lang, T, command};
-use protocol::explanation::command::{CommandExplanation, Mark, RowKind};
+use protocol::explanation::command::{CommandExplanation, CommandStatus, RowKind};
 use protocol::explanation::{Summary, Verdict};
 use protocol::query::{CommandQuery, CommandsQuery, NowQuery};
 use protocol::{Config, Input};
@@ -83,7 +83,10 @@ fn a_file_with_several_objects_names_the_one_that_failed() {
     let mut scene = Scene::new(bare()).with_file("shop.yaml", SHOP);
     let out = scene.commands(&["kubectl apply -f shop.yaml"; 2]);
     let e = scene.shown(30);
-    assert_eq!((e.mark, e.rows[1].kind, e.selection), (Mark::Failure, RowKind::Failed, e.rows[1].main));
+    assert_eq!(
+        (e.mark, e.rows[1].kind, e.selection),
+        (CommandStatus::Failure, RowKind::Failed, e.rows[1].main)
+    );
     assert_eq!(e.rows[1].line.as_ref().map(|at| at.line), Some(10));
     assert_explains!(out);
 }
@@ -168,11 +171,11 @@ fn a_limit_of_the_simulation_is_not_a_failure() {
     ] {
         scene.commands(&[line]);
         let e = scene.shown(0);
-        let expected = (Mark::NotModelled, format!("Not modelled here: {expected}"));
+        let expected = (CommandStatus::NotModelled, format!("Not modelled here: {expected}"));
         assert_eq!((e.mark, command::headline(T(Lang::En), &e)), expected, "{line}");
     }
     scene.commands(&["kubectl logs missing"]);
-    assert_eq!(scene.shown(0).mark, Mark::Failure);
+    assert_eq!(scene.shown(0).mark, CommandStatus::Failure);
 }
 
 #[test]
@@ -222,7 +225,7 @@ fn a_line_shows_its_last_failure_and_a_loop_elsewhere_does_not_replace_it() {
     scene.page.pass(9);
     assert_eq!(
         (scene.shown(0).line, scene.shown(0).mark),
-        ("kubectl create configmap a".into(), Mark::Failure)
+        ("kubectl create configmap a".into(), CommandStatus::Failure)
     );
     let lines = scene.page.query(CommandsQuery {});
     let listed: Vec<_> = lines.iter().map(|line| (line.terminal, line.count, line.runs.len())).collect();
@@ -246,7 +249,7 @@ fn many_objects_are_listed_with_the_failures_first() {
 
     scene.page.session.world().sim().trace().evict(&|t| t.client.is_user());
     let e = scene.shown(1);
-    assert_eq!((e.mark, e.row_count(), e.selection), (Mark::Failure, 100, None));
+    assert_eq!((e.mark, e.row_count(), e.selection), (CommandStatus::Failure, 100, None));
     assert_eq!(command::result(T(Lang::En), &e, &e.rows[0]), "Its trace has been evicted to save memory");
 }
 

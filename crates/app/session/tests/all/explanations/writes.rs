@@ -1,7 +1,7 @@
 //! Writes through the API server, in a healthy cluster.
 
 use super::{AESCBC, FINALIZER, OUTDATED, Scene, assert_explains, bare, encryption};
-use protocol::explanation::{Action, Actor, LineKind, Subject, Summary};
+use protocol::explanation::{Actor, ApiAction, LineKind, Subject, Summary};
 use protocol::{Config, Input};
 use trace::{Phase, Stage};
 
@@ -120,7 +120,7 @@ fn delete_of_a_collection() {
 fn binding() {
     let mut scene = Scene::new(Config::default()).after("kubectl run web --image=nginx; sleep 1");
     let binding = scene.newest(|t| t.request.path().ends_with("/web/binding"));
-    assert!(matches!(scene.explanation(binding).subject, Subject::Object(Action::Bind, _)));
+    assert!(matches!(scene.explanation(binding).subject, Subject::Object(ApiAction::Bind, _)));
     assert_explains!(scene.describe(binding));
 }
 

@@ -40,7 +40,7 @@ pub struct Message {
     /// Virtual nanoseconds.
     pub sent: u64,
     /// When it arrives, or why it does not.
-    pub delivery: Delivery,
+    pub delivery: MessageStatus,
     /// The sender's term.
     pub term: u64,
     /// For `MsgApp`, the index that precedes the entries. For `MsgSnap`, the last that it includes.
@@ -66,12 +66,12 @@ impl Message {
 
     /// Reports whether it has reached its receiver by `now`, in virtual nanoseconds.
     pub fn has_arrived(&self, now: u64) -> bool {
-        matches!(self.delivery, Delivery::Arrives(at) if at <= now)
+        matches!(self.delivery, MessageStatus::Arrives(at) if at <= now)
     }
 
     /// Reports whether it will never arrive.
     pub fn is_lost(&self) -> bool {
-        matches!(self.delivery, Delivery::Lost | Delivery::Dropped)
+        matches!(self.delivery, MessageStatus::Lost | MessageStatus::Dropped)
     }
 
     /// Reports whether it responds to another message.
@@ -182,7 +182,7 @@ impl Exchange {
 
 /// The delivery status of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Delivery {
+pub enum MessageStatus {
     /// At this virtual time.
     Arrives(u64),
     /// Lost on the link, or the receiver was down.

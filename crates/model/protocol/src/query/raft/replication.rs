@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use trace::Client;
 
-use super::{Delivery, Exchange, Message};
+use super::{Exchange, Message, MessageStatus};
 use crate::TraceId;
 use crate::query::{Entry, ResponseStatus};
 
@@ -35,7 +35,7 @@ impl Replication {
     /// Returns the messages that are in flight and arrive by `later`, in virtual nanoseconds.
     pub fn arrivals(&self, later: u64) -> Vec<Message> {
         let arrives =
-            |m: &&Message| matches!(m.delivery, Delivery::Arrives(at) if self.now < at && at <= later);
+            |m: &&Message| matches!(m.delivery, MessageStatus::Arrives(at) if self.now < at && at <= later);
         self.messages.iter().filter(arrives).cloned().collect()
     }
 }

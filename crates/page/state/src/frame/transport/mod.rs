@@ -4,7 +4,7 @@ pub mod position;
 pub mod primary;
 
 use protocol::explanation::changes::Cursor;
-use protocol::explanation::command::{Mark, ObjectRow, RowKind, RowResult};
+use protocol::explanation::command::{CommandStatus, ObjectRow, RowKind, RowResult};
 use protocol::query::{Steps, Stride};
 use protocol::{TermId, TraceId, ViewKind};
 use trace::{Phase, Stage};
@@ -146,7 +146,7 @@ pub fn next_object(session: &Session) -> Option<NextObject> {
     {
         Some(trace) => Some(NextObject::Sent(trace)),
         None => {
-            let is_paused = command.mark == Mark::Running && session.paused();
+            let is_paused = command.mark == CommandStatus::Running && session.paused();
             request
                 .terminal
                 .filter(|_| is_paused && later.clone().any(|row| !is_ready(&row)))

@@ -235,7 +235,7 @@ mod tests {
             let timeline = Timeline { newest, ..Timeline::default() };
             let progress = RunProgress { mode, ..RunProgress::default() };
             let mut view = View::new("~/a.yaml", "");
-            let start = scenario::Position::start(ScenarioId::Raft(RaftScenario::QuorumLoss), 1, "");
+            let start = scenario::ScenarioPosition::start(ScenarioId::Raft(RaftScenario::QuorumLoss), 1, "");
             ScenarioAction::Start(start).apply(&mut view.cluster.scenario);
             view.cluster.scenario.as_mut().unwrap().now.state = state;
             Primary::of(&Session { progress, timeline, ..session(path(&GET[..4], READ_INDEX)) }, &view)

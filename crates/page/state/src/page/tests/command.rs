@@ -1,8 +1,8 @@
 //! One command for all views, and its file in the editor.
 
 use protocol::explanation::changes::{Changes, Scope, ScopeLine};
-use protocol::explanation::command::{CommandExplanation, Mark};
-use protocol::query::{Key, KeyRow, Path, Request, Writer, Written};
+use protocol::explanation::command::{CommandExplanation, CommandStatus};
+use protocol::query::{Key, KeyRow, Path, TracedRequest, Writer, Written};
 
 use super::*;
 use crate::following::command::{Instead, Named};
@@ -31,7 +31,7 @@ impl Page {
 
     fn choose(&mut self, n: u64) {
         self.tell(SessionAction::ChooseCommand(command(n), Some(n)));
-        let request = Request { trace: n, run: Some(n), ..Request::default() };
+        let request = TracedRequest { trace: n, run: Some(n), ..TracedRequest::default() };
         let path = Path { request, written: written(n), ..fixtures::path(&fixtures::GET, None) };
         self.tell(SessionAction::Path(Some(Ptr::new(path))));
     }
@@ -43,10 +43,10 @@ impl Page {
 
     /// Enters a command that reads a file, and sends the file's text if the page asks for it.
     fn apply_file(&mut self, n: u64, path: &str) {
-        self.read_file(n, path, Mark::Success);
+        self.read_file(n, path, CommandStatus::Success);
     }
 
-    fn read_file(&mut self, n: u64, path: &str, mark: Mark) {
+    fn read_file(&mut self, n: u64, path: &str, mark: CommandStatus) {
         self.enter(n, true);
         let explanation =
             CommandExplanation { run: n, mark, file: Some(path.into()), ..CommandExplanation::default() };
@@ -146,7 +146,7 @@ fn the_editor_shows_a_commands_file_without_coming_forward_or_hiding_unapplied_t
     page.type_text("mine");
     page.apply_file(2, "~/c.yaml");
     page.tell(ViewAction::Editor(DocumentAction::Written));
-    page.read_file(3, "~/b.yaml", Mark::Failure);
+    page.read_file(3, "~/b.yaml", CommandStatus::Failure);
     page.apply_file(4, "~/c.yaml");
     assert_eq!(page.text(), "mine");
     page.apply_file(5, "~/b.yaml");

@@ -33,7 +33,7 @@ fn present(page: &mut Page) -> JobPurpose {
 
 /// Returns the result of that job: three slides, at the events 10, 20 and 30.
 fn slides(purpose: JobPurpose) -> EffectResult {
-    let position = |event| protocol::lesson::Position { event, inputs: 0 };
+    let position = |event| protocol::lesson::TimelinePosition { event, inputs: 0 };
     let slides = [10, 20, 30].map(|event| Slide { position: position(event), ..Slide::default() }).into();
     EffectResult::Jobs(vec![Ok(JobResult::Present(Ok(Deck { slides, ..Deck::default() })))], purpose)
 }
@@ -52,7 +52,7 @@ fn the_request_of_an_undone_command_is_no_longer_followed() {
     let undone = worker::Message::Undone { end: 9, line: "kubectl get ns".into() };
     let effects =
         page.tell(vec![undone, encoded(EngineResponse { newest: 5, ..response(Cause::Rewound, 5) })]);
-    assert_eq!(effects, [Effect::Send(Command::View(protocol::View::Follow(Follow::Nothing)))]);
+    assert_eq!(effects, [Effect::Send(Command::View(protocol::ViewCommand::Follow(Follow::Nothing)))]);
     assert_eq!((page.session.following.trace, page.session.is_rewound()), (None, false));
     assert!(page.session.timeline.fork.as_ref().is_some_and(|fork| fork.undone && fork.end == 9));
 }

@@ -31,7 +31,7 @@ impl Page {
     /// Returns a turn from the present position to a step. The first step is slow.
     fn turn(&self, step: usize, inputs: Vec<Input>, state: State) -> Ptr<Turn> {
         let from = self.view.cluster.scenario.as_ref().unwrap().now.position.clone();
-        let to = scenario::Position { step, next: from.next + 1, ..from.clone() };
+        let to = scenario::ScenarioPosition { step, next: from.next + 1, ..from.clone() };
         let caption = Caption { steps: 3, is_slow: step == 0, ..Caption::default() };
         Ptr::new(Turn { from, inputs, to, caption, state })
     }

@@ -30,8 +30,8 @@ fn respond(registry: &mut Registry, origin: QueryOrigin, id: u32, total: u32) {
 
 fn sent(registry: &mut Registry) -> Vec<String> {
     let describe = |message| match message {
-        Outgoing::Cluster(Command::Subscribe { id, .. }) => format!("subscribe {}", id.0),
-        Outgoing::Cluster(Command::Unsubscribe { id }) => format!("unsubscribe {}", id.0),
+        Outgoing::Cluster(ViewCommand::Subscribe { id, .. }) => format!("subscribe {}", id.0),
+        Outgoing::Cluster(ViewCommand::Unsubscribe { id }) => format!("unsubscribe {}", id.0),
         Outgoing::File(snapshot::Request::Query { id, .. }) => format!("file {}", id.0),
         Outgoing::Cluster(other) => format!("{other:?}"),
         Outgoing::File(other) => format!("{other:?}"),

@@ -112,7 +112,7 @@ pub fn default_span(path: &Path) -> Option<SpanId> {
 #[test]
 fn a_place_says_whether_its_bytes_are_ciphertext() {
     let layer = |form, start, role| {
-        let marks = vec![protocol::query::Mark { field: 0, start, end: start + 4, role }];
+        let marks = vec![protocol::query::FieldRange { field: 0, start, end: start + 4, role }];
         Layer { form, marks, ..Layer::default() }
     };
     let (plain, stored) = (layer(Form::Protobuf, 9, Role::Value), layer(Form::Stored, 40, Role::Covers));

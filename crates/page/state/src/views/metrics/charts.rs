@@ -74,12 +74,12 @@ fn data(t: T, all: &Metrics, series: &metrics::Series, percentile: u8) -> ChartD
         };
         Series { stroke: STROKES[color % STROKES.len()], ..Series::new(label, line.values.clone(), color) }
     };
-    let mark = |mark: &metrics::Mark| ChartMark {
+    let mark = |mark: &metrics::MetricEvent| ChartMark {
         time: seconds(mark.time),
         kind: match mark.kind {
-            metrics::MarkKind::Election => ChartMarkKind::Election,
-            metrics::MarkKind::Compaction => ChartMarkKind::Compaction,
-            metrics::MarkKind::Defragmentation => ChartMarkKind::Defragmentation,
+            metrics::MetricEventKind::Election => ChartMarkKind::Election,
+            metrics::MetricEventKind::Compaction => ChartMarkKind::Compaction,
+            metrics::MetricEventKind::Defragmentation => ChartMarkKind::Defragmentation,
         },
     };
     let quota = all.quota.filter(|_| metric.aggregation == Aggregation::Size).map(|bytes| bytes as f64);

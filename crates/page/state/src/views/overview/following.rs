@@ -1,9 +1,9 @@
 //! Names a request in a list.
 
-use protocol::query::Request;
+use protocol::query::TracedRequest;
 
 /// Names a request, such as `POST pods · replicaset-controller · 201`.
-pub fn title(r: &Request) -> String {
+pub fn title(r: &TracedRequest) -> String {
     let status = r.outcome.as_ref().map(|o| if o.code == 0 { o.reason.clone() } else { o.code.to_string() });
     let status = status.filter(|status| !status.is_empty()).map(|status| format!(" · {status}"));
     format!("{} {} · {}{}", r.verb, resource_and_name(&r.target), r.sender, status.unwrap_or_default())

@@ -8,7 +8,7 @@
 
 use i18n::{T, call, msg, say};
 use protocol::explanation::Explanation;
-use protocol::explanation::call::{Delivery, EtcdCall, Reply};
+use protocol::explanation::call::{CallStatus, EtcdCall, Reply};
 use protocol::explanation::command::{CommandExplanation, CommandResult};
 use protocol::format_size;
 use trace::Finding;
@@ -47,7 +47,7 @@ pub struct Row {
     /// Its name and its state.
     pub look: MemberLook,
     /// The method that was called on it, and how that went.
-    pub line: Option<(String, Delivery)>,
+    pub line: Option<(String, CallStatus)>,
     /// Whether the line points to the program, which has received the member's database.
     pub is_download: bool,
     /// What it has replied, or what has changed in it. It is empty if the calls have not reached it.

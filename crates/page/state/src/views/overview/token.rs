@@ -1,7 +1,7 @@
 //! What the token in Overview says: the followed value in the form that it has there, or else the message that it is.
 
 use protocol::explanation::{
-    Action, Effect, Explanation, PhaseState, SampleValue, Subject, Summary, field_name,
+    ApiAction, Effect, Explanation, PhaseState, SampleValue, Subject, Summary, field_name,
 };
 use protocol::query::Path;
 use trace::Phase;
@@ -130,7 +130,7 @@ impl<'a> Tokens<'a> {
     /// Returns the followed field in the first of `phases` that has the object.
     fn sample(self, phases: &[Phase], limit: usize) -> Option<Token> {
         // The body of these is not the object.
-        if let Subject::Object(Action::Delete | Action::DeleteCollection | Action::Evict, _) =
+        if let Subject::Object(ApiAction::Delete | ApiAction::DeleteCollection | ApiAction::Evict, _) =
             self.explanation.subject
         {
             return None;

@@ -1,6 +1,6 @@
 //! Places the columns, lines and labels of the sequence diagram.
 
-use protocol::query::raft::{Delivery, Message, Messages};
+use protocol::query::raft::{Message, MessageStatus, Messages};
 
 /// The distance between lifelines, in px.
 pub const LANE: f64 = 56.0;
@@ -18,7 +18,7 @@ pub const LEFT: f64 = 28.0;
 /// Returns the distinct send and arrival times, in order.
 pub fn moments(m: &Messages) -> Vec<u64> {
     let arrived = |x: &Message| match x.delivery {
-        Delivery::Arrives(at) => Some(at),
+        MessageStatus::Arrives(at) => Some(at),
         _ => None,
     };
     let mut all: Vec<u64> = m.list.iter().flat_map(|x| [Some(x.sent), arrived(x)]).flatten().collect();
@@ -61,9 +61,9 @@ mod tests {
     fn each_moment_has_one_column() {
         let message = |sent, delivery| Message { sent, delivery, ..Message::default() };
         let list = vec![
-            message(5, Delivery::Arrives(9)),
-            message(5, Delivery::Arrives(8)),
-            message(7, Delivery::Lost),
+            message(5, MessageStatus::Arrives(9)),
+            message(5, MessageStatus::Arrives(8)),
+            message(7, MessageStatus::Lost),
         ];
         assert_eq!(moments(&Messages { list, ..Messages::default() }), [5, 7, 8, 9]);
     }

@@ -93,11 +93,11 @@ impl Question {
 }
 
 /// A note reports an exceeded quota in words.
-fn mark(mark: &sizing::Mark) -> Option<ChartMark> {
+fn mark(mark: &sizing::SizingEvent) -> Option<ChartMark> {
     let kind = match mark.kind {
-        sizing::MarkKind::Election => ChartMarkKind::Election,
-        sizing::MarkKind::Compaction => ChartMarkKind::Compaction,
-        sizing::MarkKind::QuotaExceeded => return None,
+        sizing::SizingEventKind::Election => ChartMarkKind::Election,
+        sizing::SizingEventKind::Compaction => ChartMarkKind::Compaction,
+        sizing::SizingEventKind::QuotaExceeded => return None,
     };
     Some(ChartMark { time: mark.seconds.into(), kind })
 }

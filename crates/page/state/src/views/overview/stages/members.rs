@@ -17,7 +17,7 @@ pub fn passed(path: &Path, member: &str, stages: &[Stage]) -> Option<u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::query::Request;
+    use protocol::query::TracedRequest;
 
     #[test]
     fn times_count_from_the_request() {
@@ -30,7 +30,7 @@ mod tests {
             ..StageSpan::default()
         };
         let path = Path {
-            request: Request { start: 100, ..Request::default() },
+            request: TracedRequest { start: 100, ..TracedRequest::default() },
             spans: vec![span(Stage::Append, "m1", Some(350), true), span(Stage::Append, "m2", None, false)],
             ..Path::default()
         };
