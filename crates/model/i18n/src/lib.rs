@@ -26,7 +26,6 @@ pub mod explain;
 pub mod faults;
 pub mod headline;
 mod key;
-mod lang;
 pub mod lesson;
 pub mod merge;
 mod message;
@@ -44,7 +43,7 @@ mod tone;
 pub mod versions;
 
 pub use key::key_text;
-pub use lang::Lang;
 pub use message::{Argument, Msg, T, Variable, Variables, msg, variables, vars};
 pub use number::{clock, duration, num, percent};
 pub use protocol::format_size as size;
+pub use protocol::lesson::Lang;

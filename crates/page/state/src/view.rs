@@ -50,17 +50,6 @@ pub struct Environment {
     pub has_links: bool,
 }
 
-impl Environment {
-    /// Returns the language as the engine names it.
-    pub fn lesson_lang(&self) -> protocol::lesson::Lang {
-        match self.lang {
-            Lang::En => protocol::lesson::Lang::En,
-            Lang::Ko => protocol::lesson::Lang::Ko,
-            Lang::Ja => protocol::lesson::Lang::Ja,
-        }
-    }
-}
-
 /// A panel that opens over the main area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {

@@ -4,27 +4,20 @@
 
 mod action;
 mod keep;
+mod lang;
 mod selection;
 mod tab_names;
 
 pub use action::{Action, ActionKind, ActionStatus, Miss, Reading, SentRequest};
 pub use cluster_types::lesson::{LessonAction, Selection, SelectionKind};
 pub use keep::{Keep, KeepStatus, Loss};
+pub use lang::Lang;
 pub use selection::{Evidence, EvidenceMark, Part, Selected};
 pub use tab_names::tabs;
 
 use crate::{Input, TraceId, ViewKind};
 use serde::{Deserialize, Serialize};
 use trace::{Phase, Stage};
-
-/// The language of a lesson's text.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Lang {
-    #[default]
-    En,
-    Ko,
-    Ja,
-}
 
 /// Selects the values of an exercise's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

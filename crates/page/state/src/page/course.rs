@@ -152,7 +152,7 @@ impl Page {
 
     /// Has exercises parsed outside the cluster's worker, because they may be a stranger's.
     fn summarize(&mut self, exercises: Vec<String>, purpose: JobPurpose) {
-        let job = Job::Summarize { exercises, lang: self.view.environment.lesson_lang() };
+        let job = Job::Summarize { exercises, lang: self.view.environment.lang };
         self.effects.push(Effect::Jobs(vec![job], purpose));
     }
 

@@ -111,7 +111,7 @@ impl Page {
                 self.effects.push(Effect::Jobs(drafts.into_iter().map(start).collect(), JobPurpose::HandOut));
             }
             EditorIntent::Print(assignment, is_solved) => {
-                let lang = self.view.environment.lesson_lang();
+                let lang = self.view.environment.lang;
                 let jobs = split(&assignment).into_iter().map(|exercise| Job::Worksheet {
                     exercise,
                     lang,

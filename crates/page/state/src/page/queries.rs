@@ -29,7 +29,7 @@ pub(super) struct Subscriptions {
 }
 
 fn wanted(session: &Session, view: &View) -> Vec<AnyQuery> {
-    let lang = view.environment.lesson_lang();
+    let lang = view.environment.lang;
     let mut all = vec![NowQuery {}.into(), ClusterQuery {}.into(), LessonQuery { lang }.into()];
     // The engine stops following a request some time after it has ended.
     let is_named = view.view_kind == ViewKind::Bytes || session.now.trace.is_none();

@@ -52,7 +52,7 @@ impl Page {
             (Rc::new(MarkingSchemes { assigned: results.library.clone(), built_in }), results.unqueued());
         self.change_results(ResultsAction::Queued(files.iter().map(|file| file.id).collect()));
         for file in files {
-            let lang = self.view.environment.lesson_lang();
+            let lang = self.view.environment.lang;
             let job = Job::Grade { file: file.bytes.to_vec(), exercises: (*exercises).clone(), lang };
             self.effects.push(Effect::Jobs(vec![job], JobPurpose::Grade(file.id, exercises.clone())));
         }

@@ -50,7 +50,7 @@ impl Page {
     /// Enters presenter mode, and has the script divided into slides. A browser grants the full screen only at a click,
     /// so the mode does not wait for them.
     pub(super) fn prepare(&mut self, script: Script, origin: ShowOrigin) {
-        let job = Job::Present { script: script.clone(), lang: self.view.environment.lesson_lang() };
+        let job = Job::Present { script: script.clone(), lang: self.view.environment.lang };
         let script = Ptr::new(script);
         self.change_session(SessionAction::Slides(SlideAction::Prepare(script.clone(), origin.clone())));
         self.change_frame(FrameAction::Present(true));

@@ -1,7 +1,9 @@
 //! The languages of the page.
 
-/// A language of the page; the three are equals.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+use serde::{Deserialize, Serialize};
+
+/// A language of the page and of lessons; the three are equals.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Lang {
     #[default]
     En,
