@@ -32,7 +32,6 @@ fn link_class(link: Link) -> &'static str {
     match link {
         Link::Value => "highlighted",
         Link::Related => "related",
-        Link::Copy => "copy",
     }
 }
 

@@ -99,8 +99,6 @@ pub enum Role {
     Covers,
     /// Blocks (or an authentication tag) that change because of the bytes.
     Chain,
-    /// Another occurrence of the same text.
-    Copy,
 }
 
 /// The named byte range `start..end` of a layer.

@@ -9,8 +9,6 @@ use crate::highlight::{Highlight, related};
 /// What a byte has to do with the highlighted field, from least to most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Link {
-    /// It is in another occurrence of the value's text.
-    Copy,
     /// It is in the field's tag, length or name, or is ciphertext that changes with the value.
     Related,
     /// It is in the value, or in a cipher block that holds it. Only these bytes have the mark.
@@ -34,7 +32,6 @@ pub fn links(
         let link = match mark.role {
             Role::Value | Role::Covers => Link::Value,
             Role::Tag | Role::Chain => Link::Related,
-            Role::Copy => Link::Copy,
         };
         links[start - from..end - from].iter_mut().for_each(|known| *known = Some(link).max(*known));
     }
