@@ -1,4 +1,4 @@
-// Wraps an instance of the engine module. crates/model/protocol/src/host/mod.rs defines the request and response formats.
+// Wraps an instance of the engine module. crates/model/protocol/src/host/mod.rs defines its requests and responses.
 
 import { type Bytes, CommandKind, HEAD, KEEP_EVENTS, KINDS, Op, PASS_STOPS, type Status } from "../messages";
 

@@ -1,5 +1,5 @@
-// Serves a database file to an engine instance, one slice at a time. `FileResponse` in crates/model/protocol/src/snapshot.rs
-// defines the responses.
+// Serves a database file to an engine instance, one slice at a time.
+// `FileResponse` in crates/model/protocol/src/snapshot.rs defines the responses.
 
 import {
   type CopyMessage,

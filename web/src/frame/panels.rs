@@ -144,7 +144,11 @@ fn file_section(Props { ui, .. }: &Props) -> Html {
                 <button class="button" onclick={ui.on(Request::ExportCluster)} data-do="export">
                     { t.s(msg::CLUSTER_EXPORT) }
                 </button>
-                <button class="button" onclick={upload::on_click(ui, UploadTarget::Cluster)} data-do="import">
+                <button
+                    class="button"
+                    onclick={upload::on_click(ui, UploadTarget::Cluster)}
+                    data-do="import"
+                >
                     { t.s(msg::CLUSTER_IMPORT) }
                 </button>
             </div>

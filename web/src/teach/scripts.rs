@@ -72,10 +72,7 @@ pub fn scripts(UiProps { ui }: &UiProps) -> Html {
             <p>
                 { t.s(msg::PRESENT_INTRO) }
                 { " " }
-                <button
-                    class="link"
-                    onclick={ui.on(ViewAction::Teach(Some(TeachTab::Editor)))}
-                >
+                <button class="link" onclick={ui.on(ViewAction::Teach(Some(TeachTab::Editor)))}>
                     { t.s(msg::PRESENT_OWN) }
                 </button>
             </p>

@@ -17,7 +17,8 @@ pub enum Form {
     Cbor,
     /// The output of an encrypting transformer.
     Stored,
-    /// `etcdserverpb.TxnRequest`, `raftpb.Message`, `raftpb.Entry`, `mvccpb.KeyValue`, …: named by [`crate::query::Layer::name`].
+    /// `etcdserverpb.TxnRequest`, `raftpb.Message`, `raftpb.Entry`, `mvccpb.KeyValue`, …:
+    /// named by [`crate::query::Layer::name`].
     Message,
     /// A script.
     Text,

@@ -149,15 +149,12 @@ fn group(props: &GroupProps) -> Html {
     };
     let shown = &group.changes[..group.changes.len().min(if *shows_all { usize::MAX } else { FIRST_ROWS })];
     let (more, deleted) = (group.totals.sum() - shown.len() as u64, group.totals.deleted);
+    let is_marked = props.comparison.marks.count(group)[0] == deleted;
     let expander = shows_all.setter();
     html! {
         <tbody>
             <tr class="group">
-                <td>
-                    if deleted > 0 {
-                        { mark(props, &title, props.comparison.marks.count(group)[0] == deleted, ExportMarks::toggle_group) }
-                    }
-                </td>
+                <td>if deleted > 0 { { mark(props, &title, is_marked, ExportMarks::toggle_group) } }</td>
                 <th scope="rowgroup">{ &title }</th>
                 <td>
                     <span class={(deleted > 0).then_some("deleted")}>

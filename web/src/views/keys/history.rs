@@ -36,10 +36,7 @@ pub fn history(Props { ui, history: key, selected }: &Props) -> Html {
         let revision = edge.map(|row| row.mod_revision);
         html! {
             if count > 0 {
-                <button
-                    class="link pad-sides"
-                    onclick={ui.on(KeysAction::Revision(revision))}
-                >
+                <button class="link pad-sides" onclick={ui.on(KeysAction::Revision(revision))}>
                     { say!(t, msg::HISTORY_OMITTED, n = num(count)) }
                 </button>
             }

@@ -183,11 +183,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                 <li>
                     { caption }
                     if zoomed || step > 1 && page.is_some() {
-                        <button
-                            class="link"
-                            data-do="zoom"
-                            onclick={ui.on(StorageAction::Zoom(!zoomed))}
-                        >
+                        <button class="link" data-do="zoom" onclick={ui.on(StorageAction::Zoom(!zoomed))}>
                             { t.s(if zoomed { msg::STORAGE_ZOOM_OUT } else { msg::STORAGE_ZOOM_IN }) }
                         </button>
                     }

@@ -77,7 +77,7 @@ pub enum Request {
     /// Moves that guest to the position and the virtual time of a slide, and discards whatever else was done in it.
     /// Getting there is spread over `duration` ms. A [`Message::Arrived`] follows, unless another request takes over.
     Seek { event: u64, inputs: u32, time: u64, duration: u32 },
-    /// Starts a guest on a [`crate::snapshot::FileResponse::Copied`] of the file with this name. Nothing of it is saved.
+    /// Starts a guest on a [`crate::snapshot::FileResponse::Copied`] of the named file. Nothing of it is saved.
     StartBackup { file: String, copy: ByteBuf },
     /// Returns to the user's own cluster.
     LeaveGuest,
