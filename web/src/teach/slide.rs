@@ -38,7 +38,7 @@ fn line(line: &Line) -> Html {
 }
 
 /// Names a command by its first line, an edit by its file, and another control by the way to it.
-fn deed(t: T, inputs: &[Input]) -> Html {
+fn name_of_press(t: T, inputs: &[Input]) -> Html {
     match inputs {
         [Input::TermLine { line, .. }, ..] => html! { <code lang="en">{ line.lines().next() }</code> },
         [Input::WriteFile { path, .. }, ..] => {
@@ -149,7 +149,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     let next = match show.next() {
         _ if is_playing => t.s(msg::PRESENT_PLAYING).into(),
         Some(next) if !next.inputs.is_empty() => {
-            html! { <>{ t.s(msg::PRESENT_NEXT) }{ " " }{ deed(t, &next.inputs) }</> }
+            html! { <>{ t.s(msg::PRESENT_NEXT) }{ " " }{ name_of_press(t, &next.inputs) }</> }
         }
         Some(next) if next.duration > 0 => t.s(msg::PRESENT_NEXT_WAIT).into(),
         Some(_) => Html::default(),
@@ -178,7 +178,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
                 { caption(t, &slide.caption) }
                 { slide.failure.as_ref().filter(|_| !is_playing).map(|each| failure(t, each)) }
                 <p class="next">
-                    if !inputs.is_empty() && !is_snippeted { <b>{ deed(t, inputs) }</b> }
+                    if !inputs.is_empty() && !is_snippeted { <b>{ name_of_press(t, inputs) }</b> }
                     <span class="cut">{ next }</span>
                 </p>
                 if show.index == 0 { { keys(t, msg::PRESENT_KEY_FORWARD) } }
