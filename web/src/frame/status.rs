@@ -40,7 +40,7 @@ pub fn button(ui: &Ui, session: &Session, view: &View) -> Html {
 
 /// Renders the controls of the cluster's time.
 pub fn time(ui: &Ui, session: &Handle<Session>) -> Html {
-    let (t, paused, last) = (ui.t, session.paused(), session.last_action());
+    let (t, paused, last) = (ui.t, session.paused(), session.last_action().map(|(_, input)| input));
     let undo = last.map(|_| ui.on(Request::UndoAction));
     html! {
         <div class="cluster-time">

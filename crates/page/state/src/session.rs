@@ -314,9 +314,9 @@ impl Session {
         self.progress.event < self.timeline.newest
     }
 
-    /// Returns the first input of the action that *Undo* would take back.
-    pub fn last_action(&self) -> Option<&Input> {
-        self.timeline.actions.iter().rfind(|(event, _)| *event <= self.progress.event).map(|(_, input)| input)
+    /// Returns the event and the first input of the action that *Undo* would take back.
+    pub fn last_action(&self) -> Option<&(u64, Input)> {
+        self.timeline.actions.iter().rfind(|(event, _)| *event <= self.progress.event)
     }
 
     /// Whether virtual time is stopped.

@@ -363,13 +363,13 @@ fn a_recorded_command_has_the_lines_that_it_read_and_no_others() {
     let mut recording = Recording::default();
     preview.handle(Command::Input(Input::TermOpen { term: 1, cols: 80, rows: 24 }));
     // All of it is typed at once. `read` takes the first `ls`, although that looks like the command after it.
-    for line in ["", "cat <<EOF", "a", "EOF", "read x", "ls", "ls", "cat", "b"] {
+    for line in ["", "cat <<EOF", "a", "EOF", "read x", "ls", "ls", "pwd", "", "cat", "b"] {
         let input = Input::TermLine { term: 1, line: line.into() };
         recording.input(&input);
         preview.handle(Command::Input(input));
     }
     let progress = preview.run(u64::MAX, preview.progress().now + UPDATE, true);
     recording.deliver(Cause::Update, &progress, &preview.take_events());
-    let moves = r#"["cat <<EOF\na\nEOF","read x\nls","ls",{"terminal":1,"line":"cat\nb","wait":false},{"sleep":"2s"}]"#;
+    let moves = r#"["cat <<EOF\na\nEOF","read x\nls","ls","pwd",{"terminal":1,"line":"cat\nb","wait":false},{"sleep":"2s"}]"#;
     assert_eq!(serde_json::to_string(&recording.moves()).unwrap(), moves);
 }

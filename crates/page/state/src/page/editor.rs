@@ -88,13 +88,14 @@ impl Page {
             EditorIntent::RestartPreview => self.restart_preview((editor.draft.step, false)),
             EditorIntent::Record(part) => {
                 self.restart_preview(part.start());
-                self.editor_mut().recorder = RecorderState::Recording(part, Recording::default());
+                self.editor_mut().recorder = RecorderState::Recording(part, Box::default());
             }
             EditorIntent::RecordView => self.record(Recording::look),
             EditorIntent::StopRecording => {
-                let RecorderState::Recording(part, Recording { skipped, .. }) = editor.recorder else {
+                let RecorderState::Recording(part, recording) = &editor.recorder else {
                     return;
                 };
+                let (part, skipped) = (*part, recording.skipped);
                 // The preview now offers the actions or steps, which need the cluster as it was before them.
                 match part {
                     Part::Actions(_) => self.restart_preview(part.start()),

@@ -8,7 +8,6 @@ use super::{Before, Effect, LessonUse, LinkTarget, Page, TerminalEffect};
 use crate::components::notice::Topic;
 use crate::query::QueryOrigin;
 use crate::session::{self, SessionAction};
-use crate::teach::recording::Recording;
 use crate::view::ViewAction;
 use crate::view::snapshot::{FileStatus, SnapshotAction, Work};
 
@@ -40,7 +39,9 @@ impl Page {
             Message::Switching | Message::Restarting => self.terminals(TerminalEffect::Hold(true)),
             Message::Notice { .. } => self.terminals(TerminalEffect::Hold(false)),
             Message::Loaded { .. } => self.terminals(TerminalEffect::Load),
-            Message::Undone { .. } => self.record(Recording::undo_action),
+            Message::Undone { .. } if let Some((event, input)) = self.session.last_action().cloned() => {
+                self.record(|recording| recording.undo_action(event, &input))
+            }
             _ => {}
         }
         let is_undone = matches!(message, Message::Undone { .. });

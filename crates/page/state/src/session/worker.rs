@@ -149,7 +149,7 @@ impl Session {
             }
             Message::Undone { end, line } => {
                 self.timeline.fork = Some(Fork { end, first_line: line, undone: true });
-                self.timeline.undone = self.last_action().cloned();
+                self.timeline.undone = self.last_action().map(|(_, input)| input.clone());
             }
             Message::Actions { list } => self.timeline.set_actions(&list),
             Message::Arrived => self.slides.apply(SlideAction::Arrived, &self.progress),

@@ -29,7 +29,7 @@ pub enum RecorderState {
     #[default]
     Idle,
     /// They are, for this part, once the preview has restarted.
-    Recording(Part, Recording),
+    Recording(Part, Box<Recording>),
     /// The recording has ended without this many inputs.
     Incomplete(Part, usize),
 }

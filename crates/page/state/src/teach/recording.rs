@@ -108,8 +108,12 @@ impl Item {
 pub struct Recording {
     items: Vec<Item>,
     now: RunProgress,
-    /// Whether an input has been sent since the cluster started or was rewound. Until then, its commands are replayed.
+    /// Whether the commands that begin are new, and not replayed: from an input until a rewind.
     is_live: bool,
+    /// The event at which that rewind was made. What follows it is new again.
+    live_from: Option<u64>,
+    /// The terminals in which no command runs.
+    idle: Vec<TermId>,
     /// The view that is open.
     pub stage: OpenView,
     /// The number of inputs that no move can express, such as the result of `kubectl edit`.
@@ -134,10 +138,17 @@ impl Recording {
         self.items.last().is_some_and(|last| last.kind == ItemKind::Look && last.stage == self.stage)
     }
 
-    /// Forgets the last command or control, and what followed it.
-    pub fn undo_action(&mut self) {
-        let last = self.items.iter().rposition(|item| item.kind.is_input());
-        self.items.truncate(last.unwrap_or(0));
+    /// Forgets the action that began with this input at this event, and what followed it.
+    pub fn undo_action(&mut self, event: u64, input: &Input) {
+        let first = match input {
+            // An incomplete line has begun no command, and those that were typed ahead are part of the action.
+            Input::TermLine { term, .. } => self.items.iter().position(|item| {
+                item.event >= event
+                    && matches!(&item.kind, ItemKind::Command(command) if command.term == *term)
+            }),
+            _ => self.items.iter().rposition(|item| item.kind.is_input()),
+        };
+        self.items.truncate(first.unwrap_or(self.items.len()));
     }
 
     /// Returns the latest command of a terminal.
@@ -155,16 +166,18 @@ impl Recording {
         }
         // An input after a rewind abandons what was done later.
         self.items.retain(|item| item.event <= self.now.event);
-        self.is_live = true;
+        for item in self.items.iter_mut().filter(|item| item.ended > self.now.now) {
+            if let ItemKind::Command(command) = &mut item.kind {
+                (command.outcome, command.is_waited) = (None, false);
+                self.idle.retain(|idle| *idle != command.term);
+            }
+        }
+        (self.is_live, self.live_from) = (true, None);
         let process = |fault, member| Move::Process { fault, member };
         let next = match input.clone() {
             Input::TermLine { .. } => return,
-            Input::TermInterrupt { term } | Input::TermClose { term } => {
-                if self.command_in(term).is_some_and(|command| command.outcome.is_some()) {
-                    return;
-                }
-                Move::Interrupt { interrupt: term }
-            }
+            Input::TermInterrupt { term } | Input::TermClose { term } if self.idle.contains(&term) => return,
+            Input::TermInterrupt { term } | Input::TermClose { term } => Move::Interrupt { interrupt: term },
             Input::WriteFile { path, data } => {
                 Move::File { file: path, text: String::from_utf8_lossy(&data).into() }
             }
@@ -211,7 +224,12 @@ impl Recording {
 
     /// Notes a response of the engine: selections, the start and the end of commands, and the cluster's reaction.
     pub fn deliver(&mut self, cause: Cause, progress: &RunProgress, events: &[Event]) {
-        self.is_live &= cause == Cause::Update;
+        if cause == Cause::Update {
+            self.is_live |=
+                self.live_from.is_some_and(|from| self.now.event >= from && progress.event > from);
+        } else if std::mem::take(&mut self.is_live) {
+            self.live_from = Some(self.now.event);
+        }
         (self.now.event, self.now.now) = (progress.event, progress.now);
         events.iter().for_each(|event| self.handle(event));
         let is_new = std::mem::replace(&mut self.now.revision, progress.revision) != progress.revision;
@@ -237,12 +255,15 @@ impl Recording {
                 self.items.pop_if(|last| matches!(last.kind, ItemKind::Selection(_)));
                 self.push(ItemKind::Selection(selected.clone()), 0);
             }
-            &Event::Busy { term, ref command, id } if self.is_live => {
+            Event::Prompt { term, .. } if !self.idle.contains(term) => self.idle.push(*term),
+            Event::Busy { term, .. } if !self.is_live => self.idle.retain(|idle| idle != term),
+            &Event::Busy { term, ref command, id } => {
+                self.idle.retain(|idle| *idle != term);
                 let command = Command { id, term, line: command.clone(), is_waited: false, outcome: None };
                 self.push(ItemKind::Command(command), 0);
             }
             Event::Stdin { term, text } if self.is_live => match self.command_in(*term) {
-                Some(command) => command.line += &format!("\n{}", text.trim_end_matches('\n')),
+                Some(command) => command.line += &format!("\n{}", text.strip_suffix('\n').unwrap_or(text)),
                 None => self.skipped += 1,
             },
             Event::Ended { id, status, unread, requests } => {
@@ -348,6 +369,10 @@ fn task(kind: SelectionKind) -> Msg {
 mod tests {
     use super::*;
 
+    fn prompt(term: TermId) -> Event {
+        Event::Prompt { term, prompt: String::new(), more: false }
+    }
+
     fn busy(term: TermId, id: u64, command: &str) -> Event {
         Event::Busy { term, command: command.into(), id }
     }
@@ -371,7 +396,7 @@ mod tests {
         let (mut recording, line) = (Recording::default(), "kubectl get pods -w");
         enter(&mut recording, 2, line, &[busy(2, 1, line)]);
         recording.input(&Input::TermInterrupt { term: 2 });
-        recording.deliver(Cause::Update, &RunProgress::default(), &[ended(1, 130, &[])]);
+        recording.deliver(Cause::Update, &RunProgress::default(), &[prompt(2), ended(1, 130, &[])]);
         recording.input(&Input::TermInterrupt { term: 2 });
         recording.input(&Input::Edited { effect: 1, text: None });
         let watch = Move::Line { terminal: 2, line: line.into(), wait: false };
@@ -401,8 +426,39 @@ mod tests {
             recording.deliver(Cause::Rewound, &RunProgress { event, ..RunProgress::default() }, &replayed);
             enter(&mut recording, 1, line, &[busy(1, event, line), ended(event, 0, &[])]);
         }
-        recording.undo_action();
+        // The second action is a line that was left incomplete.
+        [40, 20].into_iter().for_each(|event| {
+            recording.undo_action(event, &Input::TermLine { term: 1, line: String::new() })
+        });
         assert_eq!(recording.moves(), ["a", "d"].map(|line| Move::Command(line.into())));
+    }
+
+    #[test]
+    fn a_command_that_has_ended_can_be_interrupted_after_a_rewind() {
+        let (mut recording, at) =
+            (Recording::default(), |now| RunProgress { event: now, now, ..RunProgress::default() });
+        enter(&mut recording, 1, "a", &[busy(1, 1, "a")]);
+        recording.deliver(Cause::Update, &at(9), &[prompt(1), ended(1, 0, &[])]);
+        recording.deliver(Cause::Rewound, &at(5), &[]);
+        recording.input(&Input::TermInterrupt { term: 1 });
+        recording.deliver(Cause::Update, &at(6), &[prompt(1), ended(1, 130, &[])]);
+        let running = Move::Line { terminal: 1, line: "a".into(), wait: false };
+        assert_eq!(recording.moves(), [running, sleep("2s"), Move::Interrupt { interrupt: 1 }]);
+    }
+
+    #[test]
+    fn a_command_that_was_typed_ahead_survives_a_rewind() {
+        let (mut recording, at) =
+            (Recording::default(), |event| RunProgress { event, ..RunProgress::default() });
+        enter(&mut recording, 1, "a", &[busy(1, 1, "a")]);
+        enter(&mut recording, 1, "b", &[Event::Stdin { term: 1, text: "b\n".into() }]);
+        recording.deliver(Cause::Update, &at(9), &[]);
+        recording.deliver(Cause::Rewound, &at(5), &[]);
+        recording.deliver(Cause::Update, &at(5), &[busy(1, 1, "a")]);
+        recording.deliver(Cause::Update, &at(9), &[]);
+        let first = Event::Ended { id: 1, status: 0, unread: 2, requests: Vec::new() };
+        recording.deliver(Cause::Update, &at(20), &[busy(1, 2, "b"), first, ended(2, 0, &[])]);
+        assert_eq!(recording.moves(), ["a", "b"].map(|line| Move::Command(line.into())));
     }
 
     #[test]
