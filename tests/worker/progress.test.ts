@@ -1,6 +1,7 @@
 // Saving, resuming, exporting and merging lesson progress.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Op } from "../../web/js/messages";
 import { Engine } from "../../web/js/worker/engine";
@@ -119,6 +120,20 @@ test("a stored result of another format is set aside as a progress file, and the
   await tab.send({ type: "export-unreadable" });
   assert.deepEqual([tab.notices, tab.last("progress").lessons], [["saved-progress-damaged"], HALF_DONE]);
   assert.deepEqual(parse(tab.last("file").bytes), { format: "etcdscope progress", version: 1, lessons: [old] });
+});
+
+test("a progress file of version 0.3.0 still finishes its lessons", async () => {
+  const course = ["04-revisions", "13-leader"].map((name) => boot(readFileSync(`static/lessons/${name}.yaml`, "utf8")));
+  const tab = await new Tab().load();
+  await tab.send({ type: "load-progress", boots: course });
+  await tab.send({
+    type: "import-progress",
+    bytes: readFileSync("crates/app/lesson/tests/published/0.3.0/progress.json"),
+  });
+  assert.deepEqual(tab.last("progress").lessons, [
+    { done: 4, steps: 4 },
+    { done: 2, steps: 4 },
+  ]);
 });
 
 test("an assignment's file has every exercise, and the first answer even if it was undone", async () => {

@@ -2,12 +2,15 @@
 //!
 //! Each version has an exercise, an exported cluster, and the part of a share link after `world=`. The cluster and the
 //! link contain `~/notes.txt`, the Deployment `web` and the Secret `db`, as [`assert_contents`] expects them.
+//! Since 0.3.0, there are also results and a progress file.
 
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use cluster::SavedCluster;
 use flate2::read::{DeflateDecoder, GzDecoder};
-use lesson::Rules;
+use lesson::{Lesson, Rules};
 use protocol::host::Boot;
+use protocol::lesson::Lang;
+use protocol::teach::{MarkingSchemes, Work};
 use protocol::{Command, ETCD, Event, KUBERNETES};
 use session::Session;
 use session::share_link::ShareLink;
@@ -42,6 +45,49 @@ fn an_exercise_is_still_solved_by_its_solution() {
         let problems = lesson::check::check(&exercise, Rules::Basic);
         assert!(problems.is_empty(), "{version}: {problems:?}");
     }
+}
+
+fn built_in() -> Vec<String> {
+    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../static/lessons")).unwrap();
+    let mut paths: Vec<_> = folder.map(|entry| entry.unwrap().path()).collect();
+    paths.sort();
+    paths.into_iter().map(|path| std::fs::read_to_string(path).unwrap()).collect()
+}
+
+/// A digest seeds each learner's variant, and ties a result to the version of the lesson that it was made with.
+#[test]
+fn the_built_in_lessons_keep_their_digests() {
+    let recorded = include_str!("../reference/lessons.txt");
+    let line = |text: String| Lesson::parse(&text).map(|lesson| format!("{} {}", lesson.id, lesson.digest));
+    let mut changed: Vec<_> = built_in().into_iter().map(|text| line(text).unwrap()).collect();
+    changed.retain(|line| !recorded.lines().any(|known| known == line));
+    assert!(
+        changed.is_empty(),
+        "earlier results no longer match these lessons. If that is intended, put the lines in \
+        crates/app/lesson/tests/reference/lessons.txt:\n{}",
+        changed.join("\n")
+    );
+}
+
+#[test]
+fn results_keep_their_grades() {
+    let grades = |file, exercises: MarkingSchemes| {
+        let score = |Work { grade, .. }| {
+            assert_eq!((&grade.refused, &grade.unverified), (&None, &None), "{file}");
+            grade.goals()
+        };
+        lesson::grade::grade(&read("0.3.0", file), &exercises, Lang::En)
+            .into_iter()
+            .map(score)
+            .collect::<Vec<_>>()
+    };
+    let assigned =
+        |version| crate::results::assigned(str::from_utf8(&read(version, "exercise.yaml")).unwrap());
+    assert_eq!(grades("result.json", assigned("0.3.0")), [(2, 3)]);
+    // Its command has the password that was drawn for the learner's name.
+    assert_eq!(grades("result-with-variables.json", assigned("0.2.0")), [(2, 2)]);
+    let course = MarkingSchemes { assigned: Vec::new(), built_in: built_in() };
+    assert_eq!(grades("progress.json", course), [(8, 8), (3, 3), (5, 10)]);
 }
 
 #[test]
