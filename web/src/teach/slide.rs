@@ -29,7 +29,7 @@ pub struct Props {
 /// Renders a text. Its terms are not links, because the glossary would cover the view.
 fn line(line: &Line) -> Html {
     let run = |run: &Inline| match run {
-        Inline::Text(text) => html! { { text } },
+        Inline::Text(text) | Inline::Link { text, .. } => html! { { text } },
         Inline::Code(text) | Inline::Command(text) => html! { <code lang="en">{ words(text) }</code> },
         Inline::Term(text) => html! { <b class={part_class(text)}>{ text }</b> },
         Inline::Value(text) => html! { <b>{ text }</b> },

@@ -1,59 +1,15 @@
-//! The `actions` and `goals` of a step, as they are written in a lesson file.
+//! The `actions` and `goals` of a step, in one form.
 
-use crate::markup::{Template, Text};
-use crate::moves::{self, Move};
-use crate::reader::Node;
-use crate::sent_requests;
+use crate::diagnostics::Node;
+use crate::expression::{Expression, Move, Template, Text, View};
+use crate::moves;
 use crate::target::Target;
-use crate::view::{ViewSelection, view};
+use crate::view::view;
 use apimachinery::json::Json;
-use cel::Program;
 use protocol::TermId;
 use protocol::lesson::SentRequest;
+use script::{Action, Fault, OneOrMore, Request, Shortcut};
 use trace::Phase;
-
-/// Reads a kind of action, given the action and the value of the field that names the kind.
-type ParseKind = fn(&Node, &Node) -> Option<Kind>;
-
-/// The field that names each kind of action, the other fields that only this kind has, and its parser.
-const KINDS: [(&str, &[&str], ParseKind); 7] = [
-    (
-        "run",
-        &["terminal", "fails", "status", "requests", "background", "typed", "cel", "pause"],
-        |node, line| {
-            let (fails, status) = (node.get("fails").boolean(false), node.get("status"));
-            if !fails && !status.is_missing() {
-                status.report("requires `fails: true`");
-            }
-            Some(Kind::Run(OfferedCommand {
-                line: line.required_template(),
-                terminal: node.get("terminal").number(1, 2, Some(1)) as TermId,
-                fails,
-                status: (!status.is_missing()).then(|| status.number(1, 128, None) as i32),
-                requests: node.get("requests").items().iter().map(sent_requests::parse).collect(),
-                variables: Vec::new(),
-                background: node.get("background").boolean(false),
-                is_typed: node.get("typed").boolean(false),
-            }))
-        },
-    ),
-    ("control", &["cel", "pause"], |_, moves| {
-        Some(Kind::Control(moves.one_or_more().iter().filter_map(control).collect()))
-    }),
-    ("step", &[], |_, phase| {
-        phase.required_string();
-        phase.phase().map(Kind::Step)
-    }),
-    ("find", &["wrong"], |_, value| targets(value).map(Kind::Find)),
-    ("enter", &["wrong"], |_, _| Some(Kind::Enter)),
-    ("wait", &[], |_, _| Some(Kind::Wait)),
-    ("goal", &["solution", "taps"], |node, _| {
-        let moves = node.get("solution").required_if_strict().items();
-        Some(Kind::Goal(moves.iter().filter_map(Move::parse).collect()))
-    }),
-];
-/// The fields of every action. None of them affects a grade.
-const WORDING: [&str; 4] = ["text", "unmet", "hints", "stage"];
 
 /// One thing that the learner does in a step.
 #[derive(Clone, Debug, PartialEq)]
@@ -64,13 +20,13 @@ pub struct ActionSpec {
     /// The condition that meets it. For a command or a control, it replaces the check that this was used.
     ///
     /// For [`Kind::Enter`], it is the value to enter, or a list of values of which any is accepted.
-    pub cel: Option<Program>,
+    pub cel: Option<Expression>,
     /// Guidance while it is not met.
     pub unmet: Option<Text>,
     /// Increasingly specific hints.
     pub hints: Vec<Text>,
     /// The view to open when it becomes current.
-    pub view: Option<ViewSelection>,
+    pub view: Option<View>,
     /// The virtual nanoseconds that a scripted learner lets pass afterwards, for its effects.
     pub pause: u64,
     /// The likely wrong answers, each with the reason why it is wrong.
@@ -79,7 +35,7 @@ pub struct ActionSpec {
     pub shortcuts: Vec<(Text, Vec<Move>)>,
     /// For an item of `goals`: what is true now, and the view that shows it.
     pub now: Option<Text>,
-    pub show: Option<ViewSelection>,
+    pub show: Option<View>,
 }
 
 /// A likely wrong answer.
@@ -88,7 +44,7 @@ pub enum Mistake {
     /// Selecting any one of these.
     Find(Vec<Target>),
     /// Entering this value, or one of this list.
-    Enter(Program),
+    Enter(Expression),
 }
 
 /// How an action is done.
@@ -135,6 +91,26 @@ pub fn is_same_line(a: &str, b: &str) -> bool {
 }
 
 impl OfferedCommand {
+    fn new(line: Template, action: &Action<Expression>, node: &Node) -> OfferedCommand {
+        node.require(action.fails || action.status.is_none(), "status", "requires `fails: true`");
+        let request = |Request { verb, target, body, status }| SentRequest {
+            verb,
+            target,
+            body,
+            status: status.unwrap_or_default().0,
+        };
+        OfferedCommand {
+            line,
+            terminal: action.terminal.unwrap_or_default().0,
+            fails: action.fails,
+            status: action.status.map(|status| status.0 as i32),
+            requests: action.requests.iter().cloned().map(request).collect(),
+            variables: Vec::new(),
+            background: action.background,
+            is_typed: action.typed,
+        }
+    }
+
     /// Adapts the recorded requests to these values of the variables. The digest of a body is that of their defaults.
     pub fn vary<'a>(&mut self, values: impl Iterator<Item = &'a String>) {
         let line = self.line.fill(|_| Some(String::new())).unwrap_or_default();
@@ -144,71 +120,72 @@ impl OfferedCommand {
 }
 
 impl ActionSpec {
-    /// Parses an item of `actions`. Reports a diagnostic and returns `None` if it is of no known kind.
-    pub fn parse(node: &Node) -> Option<ActionSpec> {
-        let Some((name, fields, parse_kind)) =
-            KINDS.into_iter().find(|(name, ..)| node.json.get(name).is_some())
+    /// Checks an item of `actions`. Reports a diagnostic and returns `None` if it is of no known kind.
+    pub fn new(mut action: Action<Expression>, node: &Node) -> Option<ActionSpec> {
+        let Some((name, fields)) = Action::KINDS.into_iter().find(|(name, _)| node.value.get(name).is_some())
         else {
-            let names = KINDS.map(|(name, ..)| name).join(", ");
+            let names = Action::KINDS.map(|(name, _)| name).join(", ");
             node.report(format!("is not an action; expected one of {names}"));
             return None;
         };
-        node.allow_fields(&[&[name], fields, &WORDING].concat());
-        let value = node.get(name);
-        let kind = parse_kind(node, &value)?;
-        let is_open = matches!(kind, Kind::Find(_) | Kind::Goal(_) | Kind::Enter);
-        if is_open && node.is_strict() && node.get("hints").items().is_empty() {
-            node.get("hints").report("is missing");
-        }
-        let cel = match kind {
-            Kind::Wait | Kind::Goal(_) | Kind::Enter => Some(value.program()?),
-            _ if node.get("cel").is_missing() => None,
-            _ => Some(node.get("cel").program()?),
+        node.allow_fields(&[&[name], fields, &Action::WORDING].concat());
+        let (kind, cel) = if let Some(line) = action.run.take() {
+            (Kind::Run(OfferedCommand::new(line, &action, node)), action.cel)
+        } else if let Some(OneOrMore(moves)) = action.control.filter(|moves| !moves.0.is_empty()) {
+            (Kind::Control(node.get("control").convert(moves, control)), action.cel)
+        } else if let Some(phase) = action.step {
+            (Kind::Step(phase.0), None)
+        } else if let Some(find) = action.find {
+            (Kind::Find(targets(find, &node.get("find"))?), None)
+        } else if action.enter.is_some() {
+            (Kind::Enter, action.enter)
+        } else if action.wait.is_some() {
+            (Kind::Wait, action.wait)
+        } else if action.goal.is_some() {
+            (Kind::Goal(moves::check_all(action.solution, &node.get("solution"))), action.goal)
+        } else {
+            node.get(name).report_missing();
+            return None;
         };
-        let text = node.get("text");
-        if matches!(kind, Kind::Find(_)) {
-            node.get("wrong").required_if_strict();
+        if !matches!(kind, Kind::Run(_) | Kind::Control(_) | Kind::Step(_)) {
+            node.require_fields(&["text"]);
         }
         Some(ActionSpec {
-            text: if is_open || kind == Kind::Wait { Some(text.required_text()) } else { text.text() },
-            mistakes: mistakes(node, &kind),
+            mistakes: node.get("wrong").convert(action.wrong, |wrong, node| mistake(wrong, &kind, node)),
             kind,
             cel,
-            unmet: node.get("unmet").text(),
-            hints: node.get("hints").items().iter().map(Node::required_text).collect(),
-            view: view(&node.get("stage")),
-            pause: Some(node.get("pause"))
-                .filter(|p| !p.is_missing())
-                .and_then(|p| moves::required_duration(&p))
-                .unwrap_or(0),
-            shortcuts: node.get("taps").items().iter().map(shortcut).collect(),
+            text: action.text,
+            unmet: action.unmet,
+            hints: action.hints,
+            view: view(action.stage, &node.get("stage")),
+            pause: action.pause.unwrap_or_default().0,
+            shortcuts: node.get("taps").convert(action.taps, shortcut),
             now: None,
             show: None,
         })
     }
 
-    /// Parses an item of `goals`.
-    pub fn parse_goal(node: &Node) -> Option<ActionSpec> {
-        node.allow_fields(&["text", "cel", "enter", "wrong", "unmet", "now", "show"]);
-        let (kind, field, foreign) = match node.get("enter").is_missing() {
-            true => (Kind::Goal(Vec::new()), "cel", ["wrong"].as_slice()),
-            false => (Kind::Enter, "enter", ["cel", "now"].as_slice()),
+    /// Checks an item of `goals`.
+    pub fn of_goal(goal: script::Goal<Expression>, node: &Node) -> Option<ActionSpec> {
+        let (kind, field, foreign) = match goal.enter {
+            None => (Kind::Goal(Vec::new()), "cel", ["wrong"].as_slice()),
+            Some(_) => (Kind::Enter, "enter", ["cel", "now"].as_slice()),
         };
         for name in foreign.iter().filter(|name| !node.get(name).is_missing()) {
             node.get(name).report(format!("does not apply to a goal with `{field}`"));
         }
-        let now = if kind == Kind::Enter { node.get("now") } else { node.get("now").required_if_strict() };
+        node.require_fields(&[field]);
         Some(ActionSpec {
-            text: Some(node.get("text").required_text()),
-            cel: Some(node.get(field).program()?),
-            unmet: node.get("unmet").text(),
+            text: Some(goal.text),
+            cel: Some(goal.enter.or(goal.cel)?),
+            unmet: goal.unmet,
             hints: Vec::new(),
             view: None,
             pause: 0,
             shortcuts: Vec::new(),
-            mistakes: mistakes(node, &kind),
-            now: now.text(),
-            show: view(&node.get("show")),
+            mistakes: node.get("wrong").convert(goal.wrong, |wrong, node| mistake(wrong, &kind, node)),
+            now: goal.now,
+            show: view(goal.show, &node.get("show")),
             kind,
         })
     }
@@ -248,7 +225,7 @@ impl ActionSpec {
     }
 
     /// Returns the expressions that are evaluated once, when the action's turn comes.
-    pub fn early_programs(&self) -> impl Iterator<Item = &Program> {
+    pub fn early_programs(&self) -> impl Iterator<Item = &Expression> {
         let line = if let Kind::Run(run) = &self.kind { Some(&run.line) } else { None };
         (self.text.iter().flat_map(Text::placeholders))
             .chain(line.into_iter().flat_map(Template::placeholders))
@@ -256,10 +233,10 @@ impl ActionSpec {
     }
 
     /// Returns all expressions.
-    pub fn programs(&self) -> impl Iterator<Item = &Program> {
+    pub fn programs(&self) -> impl Iterator<Item = &Expression> {
         let targets = if let Kind::Find(targets) = &self.kind { &targets[..] } else { &[] };
         let mistakes = self.mistakes.iter().flat_map(|(mistake, why)| {
-            let own: Vec<&Program> = match mistake {
+            let own: Vec<&Expression> = match mistake {
                 Mistake::Find(targets) => targets.iter().flat_map(Target::programs).collect(),
                 Mistake::Enter(program) => vec![program],
             };
@@ -272,77 +249,64 @@ impl ActionSpec {
     }
 }
 
-/// Reads the `wrong` of a find or an enter action.
-fn mistakes(action: &Node, kind: &Kind) -> Vec<(Mistake, Text)> {
-    let mistake = |node: &Node| {
-        let mistake = match kind {
-            Kind::Find(right) => {
-                node.allow_fields(&["find", "why"]);
-                let wrong = targets(&node.get("find"))?;
-                if wrong[0].kind() != right[0].kind() {
-                    node.get("find").report("must be of the same kind as the right answer");
-                }
-                Mistake::Find(wrong)
-            }
-            Kind::Enter => {
-                node.allow_fields(&["enter", "why"]);
-                Mistake::Enter(node.get("enter").program()?)
-            }
-            _ => return None,
-        };
-        Some((mistake, node.get("why").required_text()))
-    };
-    action.get("wrong").items().iter().filter_map(mistake).collect()
+/// Checks a wrong answer to a find or an enter action.
+fn mistake(wrong: script::Mistake<Expression>, kind: &Kind, node: &Node) -> Option<(Mistake, Text)> {
+    let field = if *kind == Kind::Enter { "enter" } else { "find" };
+    node.allow_fields(&[field, "why"]);
+    node.require_fields(&[field]);
+    let Kind::Find(right) = kind else { return Some((Mistake::Enter(wrong.enter?), wrong.why)) };
+    let targets = targets(wrong.find?, &node.get("find"))?;
+    node.require(
+        targets[0].kind() == right[0].kind(),
+        "find",
+        "must be of the same kind as the right answer",
+    );
+    Some((Mistake::Find(targets), wrong.why))
 }
 
-fn shortcut(node: &Node) -> (Text, Vec<Move>) {
-    node.allow_fields(&["text", "moves"]);
-    let moves: Vec<Move> = node.get("moves").items().iter().filter_map(Move::parse).collect();
-    if moves.is_empty() || !moves.iter().all(|m| matches!(m, Move::File { .. } | Move::Line { .. })) {
-        node.get("moves").report("must be files to save and commands to run");
-    }
-    (node.get("text").required_text(), moves)
+fn shortcut(Shortcut { text, moves }: Shortcut<Expression>, node: &Node) -> Option<(Text, Vec<Move>)> {
+    let are_valid =
+        !moves.is_empty() && moves.iter().all(|m| matches!(m, Move::File { .. } | Move::Line { .. }));
+    node.require(are_valid, "moves", "must be files to save and commands to run");
+    Some((text, moves))
 }
 
-fn control(node: &Node) -> Option<Move> {
-    let parsed = Move::parse(node)?;
-    if !matches!(
-        parsed,
-        Move::Interrupt(_)
-            | Move::Fault(_)
-            | Move::Isolate(..)
-            | Move::Encryption(..)
-            | Move::File { .. }
-            | Move::Hold(..)
-            | Move::Release(..)
-            | Move::Safeguard(..)
-            | Move::Workload(_)
-    ) {
-        node.report("is not a control of the page");
-    }
-    Some(parsed)
-}
-
-fn targets(node: &Node) -> Option<Vec<Target>> {
-    let target = |node: &Node| {
-        node.allow_fields(&Target::fields());
-        let mut all = Target::parse_all(node);
-        if all.len() != 1 {
-            node.report("must name one thing to select");
+/// Checks that the page has a control for a move.
+fn control(script: Move, node: &Node) -> Option<Move> {
+    use Fault::{CrashMajority, IsolateMinority, Recover, RecoverEtcd};
+    let is_control = match &script {
+        Move::Fault(fault) => {
+            !matches!(fault, IsolateMinority { .. } | CrashMajority { .. } | Recover {} | RecoverEtcd {})
         }
-        all.pop()
+        Move::Interrupt { .. } | Move::Encryption { .. } | Move::File { .. } | Move::Workload { .. } => true,
+        Move::Hold { .. } | Move::Release { .. } | Move::Safeguard { .. } => true,
+        _ => false,
     };
-    let targets: Vec<Target> = node.one_or_more().iter().map(target).collect::<Option<_>>()?;
-    if targets.iter().any(|target| target.kind() != targets[0].kind()) {
-        node.report("the alternatives must be of one kind");
-    }
+    node.require(is_control, "", "is not a control of the page");
+    moves::check(script, node)
+}
+
+/// Returns the alternatives of a find action, of which there is at least one.
+fn targets(OneOrMore(all): OneOrMore<script::Target<Expression>>, node: &Node) -> Option<Vec<Target>> {
+    node.require(!all.is_empty(), "", "must name one thing to select");
+    let targets = node.convert(all, |named, node| {
+        let mut all = Target::all(named, node);
+        node.require(all.len() == 1, "", "must name one thing to select");
+        all.pop()
+    });
+    let kind = targets.first()?.kind();
+    node.require(
+        targets.iter().all(|target| target.kind() == kind),
+        "",
+        "the alternatives must be of one kind",
+    );
     Some(targets)
 }
 
 /// Returns the fields of an action that affect a grade.
 pub fn graded(action: &Json) -> Json {
     let mut action = action.clone();
-    WORDING
+    Action::WORDING
         .into_iter()
         .chain(["solution", "wrong", "typed", "taps", "pause"])
         .for_each(|field| _ = action.remove_at(field));

@@ -189,7 +189,7 @@ impl Attempt {
         let before = self.steps.get(index).cloned();
         let old = self.lesson.steps.get(index).filter(|_| before.is_some());
         let kept: Vec<_> = (old.iter().flat_map(|step| &step.remember))
-            .filter(|entry| draft.steps[index].remember.contains(entry))
+            .filter(|(name, program)| draft.steps[index].remember.get(*name) == Some(program))
             .filter_map(|(name, _)| self.context.was.get_key_value(name.as_str()))
             .map(|(name, value)| (name.clone(), value.clone()))
             .collect();
@@ -305,7 +305,7 @@ impl Attempt {
         let scope = GoalScope { session, context: &self.context };
         for (keep, state) in self.lesson.steps[index].keep.iter().zip(&mut self.steps[index].keep) {
             let has_held = state.has_held;
-            state.update(keep.judge(&scope), || match change {
+            state.update(crate::keep::judge(keep, &scope), || match change {
                 _ if !has_held => (Vec::new(), earlier),
                 Some(change) => change.clone(),
                 None => (Vec::new(), start),

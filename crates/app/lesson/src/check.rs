@@ -4,12 +4,11 @@ use crate::action;
 use crate::advice;
 use crate::check_offer::{self, Finding, stuck};
 use crate::check_slips::{self, Slip};
+use crate::diagnostics::{Diagnostics, Rules};
 use crate::format::{Branch, Lesson, Obstacle, StepSpec};
 use crate::lesson_session::LessonSession;
-use crate::moves::Move;
 use crate::pace::{FIRST_READING, Pace, READING};
 use crate::player::Player;
-use crate::reader::{Diagnostics, Rules};
 use crate::replay::Replayer;
 use crate::variables::{Kind, Variable, Variant};
 use indexmap::IndexSet;
@@ -77,7 +76,7 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
     if (rules == Rules::Basic || lesson.is_challenge)
         && let Ok(mut idle) = Player::new(text)
     {
-        _ = idle.play(&Move::Sleep(IDLE));
+        idle.wait(IDLE, |_| false);
         idle_goals.extend(goals_met(lesson, &idle, 0));
     }
     // A challenge can have a goal that is true at the start, and has to be true again at the end.
@@ -282,7 +281,7 @@ fn check_references(lesson: &Lesson, player: &Player, problems: &Diagnostics) {
             of_actions.map(move |(n, action)| (format!("steps[{i}].actions[{n}]"), &action.view));
         [(format!("steps[{i}]"), &step.view)].into_iter().chain(of_actions)
     });
-    let recap = lesson.recap.iter().map(|recap| ("recap".to_owned(), &recap.view));
+    let recap = lesson.recap.iter().map(|recap| ("recap".to_owned(), &recap.stage));
     for (path, view) in views.chain(recap).filter_map(|(path, view)| Some((path, view.as_ref()?))) {
         let keys = if view.key.ends_with('/') { probe.key_names(&view.key) } else { vec![view.key.clone()] };
         if !view.key.is_empty() && !keys.iter().any(|key| probe.had_key(key)) {

@@ -2,13 +2,13 @@
 
 use crate::action::{ActionSpec, Kind, Mistake};
 use crate::attempt::Attempt;
+use crate::diagnostics::Diagnostics;
+use crate::expression::View;
 use crate::format::StepSpec;
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::pace::READING;
 use crate::player::{Player, is_broken};
 use crate::progress::{self, has_failed, is_command_of};
-use crate::reader::Diagnostics;
-use crate::view::ViewSelection;
 use collect::CollectTree;
 use protocol::lesson::{EvidenceMark, Lang, Reading, Selection};
 use protocol::teach::{ProblemKind, Warning};
@@ -121,7 +121,7 @@ pub fn play_step(
 
 fn play_action(
     action: &ActionSpec,
-    view: Option<&ViewSelection>,
+    view: Option<&View>,
     player: &mut Player,
     problems: &Diagnostics,
 ) -> Result<(), (ProblemKind, String)> {
@@ -167,19 +167,14 @@ fn play_action(
 }
 
 /// Checks that a find action has an answer, and under the strict rules that it also has a wrong one.
-fn check_find(
-    action: &ActionSpec,
-    view: Option<&ViewSelection>,
-    player: &Player,
-    strict: bool,
-) -> Result<(), String> {
+fn check_find(action: &ActionSpec, view: Option<&View>, player: &Player, strict: bool) -> Result<(), String> {
     let (Kind::Find(targets), Some(attempt)) = (&action.kind, player.engine.attempt()) else { return Ok(()) };
     let scope = attempt.scope(player.engine.session());
     let solution = progress::solution(action, &scope)?;
     let accepts = |selection: &Selection| targets.iter().any(|t| t.accepts(selection, &scope) == Ok(true));
     let opened = view.into_iter().flat_map(|view| {
         let named = [Selection::Key(view.key.clone()), Selection::Field(view.field.clone())];
-        view.phase.map(Selection::Phase).into_iter().chain(named)
+        view.phase.map(|phase| Selection::Phase(phase.0)).into_iter().chain(named)
     });
     if strict && opened.into_iter().any(|selection| accepts(&selection)) {
         return Err("the step's `stage` already selects the answer".to_owned());

@@ -7,13 +7,14 @@
 use crate::action::{Kind, is_same_line};
 use crate::attempt::Attempt;
 use crate::check_offer::{check_request, check_result, stuck};
-use crate::moves::Move;
+use crate::diagnostics::Diagnostics;
+use crate::expression::Move;
 use crate::player::{Player, STEP_TIMEOUT, is_broken, position};
 use crate::progress::has_failed;
-use crate::reader::Diagnostics;
 use crate::result::claims;
 use protocol::lesson::{Lang, Miss};
 use protocol::teach::Warning;
+use script::Number;
 use session::CommandRecord;
 use std::collections::BTreeSet;
 
@@ -105,10 +106,10 @@ impl ClumsyLearner<'_> {
             let count =
                 |player: &Player| player.engine.attempt().map(|attempt| attempt.context.command_count());
             let before = count(&self.player);
-            _ = self.player.play(&Move::Line { terminal, line, wait: false });
+            _ = self.player.play(&Move::line(terminal, &line, false));
             // After a line that is incomplete, no command has run.
             if !self.player.wait(2 * STEP_TIMEOUT, is_idle) || count(&self.player) == before {
-                _ = self.player.play(&Move::Interrupt(terminal));
+                _ = self.player.play(&Move::Interrupt { interrupt: Number(terminal) });
                 self.player.settle(is_idle);
             }
         }
@@ -126,7 +127,9 @@ impl ClumsyLearner<'_> {
 
     /// Plays a move of the script, with the slips around it.
     fn play(&mut self, script: &Move) -> Result<(), Stop> {
-        let Move::Line { terminal, line, wait: true } = script else { return self.play_exactly(script) };
+        let Move::Line { terminal: Number(terminal), line, wait: true } = script else {
+            return self.play_exactly(script);
+        };
         if let Deviation::Echo(commands) = self.deviation {
             let (step, met) = (usize::from(self.player.step()) - 1, self.goals_met());
             self.run_extra(*terminal, echo(line, commands));
@@ -145,7 +148,7 @@ impl ClumsyLearner<'_> {
     }
 
     fn play_exactly(&mut self, script: &Move) -> Result<(), Stop> {
-        self.player.play(script).map_err(|reason| self.fail(format!("{}: {reason}", script.describe())))
+        self.player.play(script).map_err(|reason| self.fail(format!("{script}: {reason}")))
     }
 
     fn goals_met(&self) -> usize {
@@ -176,7 +179,7 @@ impl ClumsyLearner<'_> {
         let moves = match &action.kind {
             Kind::Run(run) if !run.background => {
                 let line = state.line(run).map_err(|reason| self.fail(reason))?;
-                vec![Move::Line { terminal: run.terminal, line, wait: true }]
+                vec![Move::line(run.terminal, &line, true)]
             }
             Kind::Goal(moves) => moves.clone(),
             _ => {

@@ -1,15 +1,14 @@
 //! The `evidence` of a step: what the page outlines once the step is complete.
 
+use crate::diagnostics::Node;
+use crate::expression::{Expression, Template};
 use crate::goal_scope::GoalScope;
-use crate::markup::Template;
-use crate::reader::Node;
 use crate::target::Target;
-use crate::view::{tab, view_kind};
-use cel::Program;
+use crate::view::tab;
 use protocol::lesson::{self as page, EvidenceMark, Part, SelectionKind, ViewSelection};
 use protocol::{TermId, ViewKind};
 
-/// Evidence as it is written in a lesson file.
+/// Evidence whose placeholders have yet to be evaluated.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Evidence {
     view: ViewSelection,
@@ -35,28 +34,19 @@ pub fn view_of(kind: SelectionKind) -> Option<ViewKind> {
 }
 
 impl Evidence {
-    /// Reads optional evidence.
-    pub fn parse(node: &Node) -> Option<Evidence> {
-        if node.is_missing() {
-            return None;
-        }
-        let others = ["part", "output", "terminal", "view", "tab", "cache", "server"];
-        node.allow_fields(&[&Target::fields()[..], &others].concat());
-        let (targets, part) = (Target::parse_all(node), node.get("part").choice(Part::ALL, Part::name));
-        let terminal = node.get("terminal").number(1, 2, Some(1)) as TermId;
-        let output = node.get("output").template().map(|text| (terminal, text));
-        if part.is_some() && output.is_some() {
-            node.get("part").report("evidence is either a part or an output");
-        }
-        if output.is_none() && !node.get("terminal").is_missing() {
-            node.get("terminal").report("requires `output`");
-        }
-        if targets.is_empty() && node.get("part").is_missing() && output.is_none() {
-            node.report("names nothing to outline");
-        }
+    /// Checks evidence, and decides which view shows it.
+    pub fn new(written: script::Evidence<Expression>, node: &Node) -> Evidence {
+        let (targets, part) = (Target::all(written.target(), node), written.part.map(|part| part.0));
+        let output = written.output.map(|text| (written.terminal.unwrap_or_default().0, text));
+        node.require(part.is_none() || output.is_none(), "part", "evidence is either a part or an output");
+        node.require(output.is_some() || written.terminal.is_none(), "terminal", "requires `output`");
+        node.require(
+            !targets.is_empty() || part.is_some() || output.is_some(),
+            "",
+            "names nothing to outline",
+        );
         let implied = targets.iter().rev().find_map(|target| view_of(target.kind()));
-        let view = view_kind(&node.get("view")).or(part.map(Part::view)).or(implied);
-        let server = node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize;
+        let view = written.view.map(|view| view.0).or(part.map(Part::view)).or(implied);
         let panel = match part {
             Some(Part::Read) => Some(page::CacheTab::Reads),
             Some(Part::Ring) => Some(page::CacheTab::Store),
@@ -64,17 +54,17 @@ impl Evidence {
             _ => None,
         };
         let view = ViewSelection {
-            tab: tab(&node.get("tab"), view).or(panel.map(page::ViewTab::Cache)),
+            tab: tab(&written.tab, view, &node.get("tab")).or(panel.map(page::ViewTab::Cache)),
             view,
-            cache: node.get("cache").string(),
-            server: server.checked_sub(1),
+            cache: written.cache,
+            server: written.server.map(script::Number::index),
             ..ViewSelection::default()
         };
-        Some(Evidence { view, targets, part, output })
+        Evidence { view, targets, part, output }
     }
 
     /// Returns the placeholder expressions.
-    pub fn programs(&self) -> impl Iterator<Item = &Program> {
+    pub fn programs(&self) -> impl Iterator<Item = &Expression> {
         let output = self.output.iter().flat_map(|(_, text)| text.placeholders());
         self.targets.iter().flat_map(Target::programs).chain(output)
     }

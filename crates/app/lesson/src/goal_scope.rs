@@ -1,9 +1,9 @@
 //! The variables and functions of a lesson's expressions, and the judgement of a condition.
 
+use crate::expression::Template;
 use crate::goal_context::GoalContext;
 use crate::goal_names::STORE_NAMES;
 use crate::goal_raft;
-use crate::markup::Template;
 use cel::{EvalError, Program, Scope, Value};
 use protocol::query::DataSource;
 use session::Session;

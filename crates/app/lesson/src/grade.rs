@@ -6,9 +6,9 @@
 //! An assignment's variant is not taken from the file either: it is drawn again for the name in the result.
 
 use crate::action::ActionSpec;
+use crate::expression::Text;
 use crate::format::Lesson;
 use crate::lesson_session::parse;
-use crate::markup::Text;
 use crate::render::{about, describe};
 use crate::replay::{Replayer, is_action};
 use crate::result::{AttemptLog, LessonVersion, ResultFile};
@@ -169,7 +169,7 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
         version: lesson.digest[..6].to_owned(),
         unverified,
         steps,
-        right: lesson.steps.iter().map(|s| s.predict.as_ref().map(|p| p.right)).collect(),
+        right: lesson.steps.iter().map(|s| s.predict.as_ref().map(|p| p.right.0 as u16)).collect(),
         fingerprint: if replayer.has_own_timing { fingerprint(&result.attempt) } else { String::new() },
         ..Grade::default()
     };

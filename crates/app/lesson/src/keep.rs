@@ -3,45 +3,19 @@
 //! A broken condition is traced to the last input that changed the cluster. The learner can then go back to just before
 //! that input, instead of starting again.
 
+use crate::expression::Keep;
 use crate::goal_names::reads_store;
 use crate::goal_scope::{GoalScope, Verdict};
-use crate::markup::Text;
-use crate::reader::Node;
-use cel::Program;
 use protocol::Input;
 use protocol::lesson::TimelinePosition;
 
-/// An item of a step's `keep`.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Keep {
-    /// The condition, as a statement.
-    pub text: Text,
-    pub cel: Program,
-    /// Says what was lost, while it is broken.
-    pub lost: Option<Text>,
-}
-
-impl Keep {
-    /// Parses an item. Reports a diagnostic and returns `None` if its expression is invalid.
-    pub fn parse(node: &Node) -> Option<Keep> {
-        node.allow_fields(&["text", "cel", "lost"]);
-        let (text, lost) = (node.get("text").required_text(), node.get("lost").required_if_strict().text());
-        Some(Keep { text, lost, cel: node.get("cel").program()? })
-    }
-
-    /// Returns all expressions.
-    pub fn programs(&self) -> impl Iterator<Item = &Program> {
-        self.lost.iter().chain([&self.text]).flat_map(Text::placeholders).chain([&self.cel])
-    }
-
-    /// Judges the condition. What a stale copy of the store lacks may exist elsewhere, so that is not a loss.
-    pub fn judge(&self, scope: &GoalScope) -> Verdict {
-        match scope.judge(&self.cel) {
-            Verdict::Fails(_) if reads_store(&self.cel) && !scope.is_store_current() => {
-                Verdict::Unknown("the running members may lack acknowledged writes".to_owned())
-            }
-            verdict => verdict,
+/// Judges a condition. What a stale copy of the store lacks may exist elsewhere, so that is not a loss.
+pub fn judge(keep: &Keep, scope: &GoalScope) -> Verdict {
+    match scope.judge(&keep.cel) {
+        Verdict::Fails(_) if reads_store(&keep.cel) && !scope.is_store_current() => {
+            Verdict::Unknown("the running members may lack acknowledged writes".to_owned())
         }
+        verdict => verdict,
     }
 }
 

@@ -1,8 +1,8 @@
 //! Runs a lesson: passes the commands on to a session, and lets the learner's attempt observe them.
 
 use crate::attempt::Attempt;
+use crate::diagnostics::Rules;
 use crate::format::Lesson;
-use crate::reader::Rules;
 use crate::render::about;
 use crate::variables::Variant;
 use protocol::external::{CallId, Reply};

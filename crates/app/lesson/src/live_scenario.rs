@@ -1,6 +1,6 @@
 //! Plays the scenarios of `static/scenarios` in the running cluster, one [`Turn`] at a time.
 //!
-//! They have the moves of lessons and answers, and also `pause`. The cluster is the user's and runs in real time, so
+//! They are lists of [`Step`]s, whose moves can also `pause`. The cluster is the user's and runs in real time, so
 //! [`turn`] never runs it. It only says what is due at a [`ScenarioPosition`]; see [`protocol::scenario`].
 //!
 //! ```yaml
@@ -14,29 +14,45 @@
 //!   - {wait: raft.term > int("<<term>>"), timeout: 30s}
 //! ```
 //!
-//! `<<server>>` is the name of the selected API server. Every command runs in the position's terminal.
+//! `<<server>>` is the name of the selected API server. Terminal 1 is the position's terminal, and the only one.
 
+use crate::diagnostics::{Diagnostics, Node, Rules, to_value};
+use crate::expression::{Expression, Move};
 use crate::goal_context::GoalContext;
-use crate::goal_scope::{GoalScope, Verdict, judge_now};
-use crate::moves::Move;
-use crate::reader::{Diagnostics, Node, Rules};
-use cel::Program;
-use protocol::Input;
-use protocol::scenario::{Caption, ScenarioId, ScenarioPosition, State, Translated, Turn};
+use crate::goal_scope::GoalScope;
+use crate::moves::{Due, poll};
+use crate::variables::{Variable, Variant, substitute};
+use protocol::lesson::{Inline, Translated};
+use protocol::scenario::{Caption, MoveProgress, ScenarioId, ScenarioPosition, State, Turn};
+use script::{Fault, Number, Step, Text};
+use serde_json::Value;
 use session::Session;
+use std::sync::LazyLock;
 
-const EXAMPLES: &str = include_str!("../../../../static/scenarios/examples.yaml");
-const RAFT: &str = include_str!("../../../../static/scenarios/raft.yaml");
+static EXAMPLES: LazyLock<Value> =
+    LazyLock::new(|| parse(include_str!("../../../../static/scenarios/examples.yaml")));
+static RAFT: LazyLock<Value> =
+    LazyLock::new(|| parse(include_str!("../../../../static/scenarios/raft.yaml")));
 
-/// The time in which a command must end, in virtual nanoseconds.
-const LINE_TIMEOUT: u64 = 60_000_000_000;
-/// The same for a command that the user runs in the scenario's terminal.
+/// How long a command that the user runs may keep the scenario's terminal busy, in virtual nanoseconds.
 const BUSY_TIMEOUT: u64 = 5_000_000_000;
 
-pub(crate) struct LiveStep {
-    pub caption: Caption,
-    remember: Vec<(String, Program)>,
-    pub moves: Vec<Move>,
+fn parse(file: &str) -> Value {
+    to_value(&apimachinery::yaml::to_json_strict(file.as_bytes()).expect("the scenarios are YAML"))
+}
+
+/// Returns the steps of a scenario, as they are written.
+pub(crate) fn steps(scenario: ScenarioId) -> &'static [Value] {
+    let steps = match scenario {
+        ScenarioId::Example(example) => &EXAMPLES[example.name()],
+        ScenarioId::Raft(scenario) => &RAFT[scenario.name()],
+    };
+    steps.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// Returns a text without its formatting, for a button or a line of status.
+fn plain(text: &Text) -> Translated {
+    text.languages.map(|markup| markup.literal().concat().iter().map(Inline::text).collect())
 }
 
 /// Returns what must be done at a position, or `None` while the scenario only waits.
@@ -50,107 +66,75 @@ pub fn turn(session: &Session, from: &ScenarioPosition) -> Option<Turn> {
 /// Passes the moves that are complete, up to one that waits, or the first with inputs. What follows depends on those.
 fn advance(turn: &mut Turn, session: &Session) -> Result<State, String> {
     let (at, now) = (&mut turn.to, session.progress().now);
-    let mut step = begin_step(at, session)?;
+    let (steps, mut step) = (steps(at.scenario).len(), begin_step(at, session)?);
     loop {
-        turn.caption.clone_from(&step.caption);
-        let Some(current) = step.moves.get(at.next) else {
-            if at.step + 1 == step.caption.steps {
-                return Ok(State::Finished);
-            } else if !turn.inputs.is_empty() {
-                return Ok(State::Running);
-            }
+        turn.caption =
+            Caption { steps, note: step.note.as_ref().map(plain).unwrap_or_default(), is_slow: step.slow };
+        let (current, is_last_step) = (step.moves.get(at.next), at.step + 1 == steps);
+        if current.is_none() && is_last_step {
+            return Ok(State::Finished);
+        } else if !turn.inputs.is_empty() && at.progress.sent.is_none() {
+            return Ok(State::Running);
+        }
+        let Some(current) = current else {
             (at.step, at.next) = (at.step + 1, 0);
             step = begin_step(at, session)?;
             continue;
         };
-        if !turn.inputs.is_empty() {
-            return Ok(State::Running);
+        if matches!(current, Move::Line { .. }) && at.progress.sent.is_none() && session.is_busy(at.terminal)
+        {
+            let waited = now.saturating_sub(*at.progress.since.get_or_insert(now));
+            return Ok(if waited > BUSY_TIMEOUT { State::Displaced } else { State::Running });
         }
-        let waited = now.saturating_sub(*at.since.get_or_insert(now));
-        let (is_complete, timeout) = match current {
-            Move::Wait { condition, timeout } => (judge_now(condition, session) == Verdict::Holds, *timeout),
-            Move::Sleep(nanos) => (waited >= *nanos, u64::MAX),
-            Move::Line { line, wait, .. } => {
-                let last = session.last_command(at.terminal);
-                let (id, is_idle) = last.map_or((0, true), |last| (last.id, last.end.get().is_some()));
-                if at.sent_after.is_none() && is_idle {
-                    at.sent_after = Some(id);
-                    turn.inputs.push(Input::TermLine { term: at.terminal, line: line.clone() });
-                } else if at.sent_after.is_none() && waited > BUSY_TIMEOUT {
-                    return Ok(State::Displaced);
+        // The page follows the request of the last command only if the scenario has ended before it begins.
+        let is_left_running = is_last_step
+            && at.next + 1 == step.moves.len()
+            && matches!(current, Move::Line { wait: false, .. });
+        match poll(current, &mut at.progress, at.terminal - 1, session)
+            .map_err(|why| format!("{current}: {why}"))?
+        {
+            Due::Inputs(inputs) => turn.inputs = inputs,
+            Due::Time(_) if !is_left_running => return Ok(State::Running),
+            Due::Time(_) | Due::Nothing => {
+                (at.next, at.progress) = (at.next + 1, MoveProgress::default());
+                if let Move::Pause { pause } = current {
+                    let heals = step.moves.get(at.next) == Some(&Move::Fault(Fault::RecoverEtcd {}));
+                    return Ok(State::Paused { label: plain(pause), heals });
                 }
-                // The page follows the request of the last command only if the scenario has ended before it begins.
-                let is_last = (at.step + 1, at.next + 1) == (step.caption.steps, step.moves.len());
-                let has_begun = at.sent_after.is_some_and(|before| id > before || is_last && !wait);
-                (has_begun && (is_idle || !wait), LINE_TIMEOUT)
             }
-            other => {
-                turn.inputs = other.inputs(session)?;
-                (true, 0)
-            }
-        };
-        if !is_complete {
-            return if waited > timeout { Err(current.describe()) } else { Ok(State::Running) };
-        }
-        (at.next, at.since, at.sent_after) = (at.next + 1, None, None);
-        if let Move::Pause(label) = current {
-            let heals = matches!(step.moves.get(at.next), Some(Move::Recover(_)));
-            return Ok(State::Paused { label: label.clone(), heals });
         }
     }
 }
 
 /// Reads the step at a position, and first adds the values that it remembers, unless the position has them.
-pub(crate) fn begin_step(at: &mut ScenarioPosition, session: &Session) -> Result<LiveStep, String> {
-    let mut step = read_step(at)?;
-    step.remember.retain(|(name, _)| at.values.iter().all(|(known, _)| known != name));
-    if step.remember.is_empty() {
-        return Ok(step);
+pub(crate) fn begin_step(at: &mut ScenarioPosition, session: &Session) -> Result<Step<Expression>, String> {
+    let written = steps(at.scenario).get(at.step).ok_or("no such step")?;
+    let is_new = |name: &str| at.values.iter().all(|(known, _)| known != name);
+    if written["remember"].as_object().is_some_and(|all| all.keys().any(|name| is_new(name))) {
+        let scope = GoalScope { session, context: &GoalContext::new(&Default::default(), session) };
+        for (name, program) in
+            read_step(&Value::from_iter([("remember", written["remember"].clone())]), at)?.remember
+        {
+            let value = scope.display(&program).filter(|value| !value.is_empty());
+            at.values.push((name, value.ok_or_else(|| format!("{} has no value", program.source()))?));
+        }
     }
-    let scope = GoalScope { session, context: &GoalContext::new(&Default::default(), session) };
-    for (name, program) in step.remember {
-        let value = scope.display(&program).filter(|value| !value.is_empty());
-        at.values.push((name, value.ok_or_else(|| format!("{} has no value", program.source()))?));
-    }
-    read_step(at)
+    read_step(written, at)
 }
 
-fn read_step(at: &ScenarioPosition) -> Result<LiveStep, String> {
-    let (file, name) = match at.scenario {
-        ScenarioId::Example(example) => (EXAMPLES, example.name()),
-        ScenarioId::Raft(scenario) => (RAFT, scenario.name()),
-    };
-    let text = at
-        .values
-        .iter()
-        .fold(file.to_owned(), |text, (name, value)| text.replace(&format!("<<{name}>>"), value));
-    let json = apimachinery::yaml::to_json_strict(text.as_bytes()).map_err(|e| e.to_string())?;
-    // Diagnostics would index the text to find line numbers. This runs in every frame, so it gets none.
+fn read_step(written: &Value, at: &ScenarioPosition) -> Result<Step<Expression>, String> {
+    // Diagnostics would index the file to find line numbers. This runs in every frame, so it gets no text.
     let diagnostics = Diagnostics::new("", Rules::Strict);
-    let steps = Node::root(&json, &diagnostics).get(name).items();
-    let node = steps.get(at.step).ok_or("no such step")?;
+    let values: Vec<_> =
+        at.values.iter().map(|(name, value)| Variable::constant(name, value.clone())).collect();
+    let document = substitute(&Node::root(written, &diagnostics), &values, &[], Variant::Default);
+    let node = Node::root(&document, &diagnostics);
+    let step: Step<Expression> = node.read().unwrap_or_default();
     node.allow_fields(&["note", "remember", "slow", "moves"]);
-    let (note, is_slow) = (translated(&node.get("note")), node.get("slow").boolean(false));
-    let step = LiveStep {
-        caption: Caption { steps: steps.len(), note, is_slow },
-        remember: node.get("remember").programs(),
-        moves: node.get("moves").items().iter().filter_map(read_move).collect(),
-    };
+    let is_elsewhere = |m: &Move| matches!(m, Move::Line { terminal: Number(2..), .. });
+    node.require(!step.moves.iter().any(is_elsewhere), "moves", "a scenario has one terminal");
     diagnostics
         .into_list()
         .first()
         .map_or(Ok(step), |problem| Err(format!("{}: {}", problem.path, problem.message)))
-}
-
-fn read_move(node: &Node) -> Option<Move> {
-    if node.json.get("pause").is_none() {
-        return Move::parse(node);
-    }
-    node.allow_fields(&["pause"]);
-    Some(Move::Pause(translated(&node.get("pause"))))
-}
-
-fn translated(node: &Node) -> Translated {
-    let [en, ko, ja] = ["en", "ko", "ja"].map(|lang| node.get(lang).required_string());
-    Translated { en, ko, ja }
 }

@@ -1,342 +1,227 @@
-//! Moves: the scripted inputs of a lesson's set-up, controls and solutions, and of every scenario.
+//! What each move does: the inputs that it stands for in a cluster, and when it is complete.
+//!
+//! [`poll`] is the only player of moves. It never runs the cluster, so it can be resumed: a scenario in the page calls it
+//! in each frame, and [`crate::Player`] calls it in a loop.
 
-use crate::markup::Template;
-use crate::reader::Node;
-use cel::Program;
-use protocol::scenario::Translated;
-use protocol::{Fault, WorkloadAction};
-use trace::{Safeguard, Stage};
+use crate::diagnostics::Node;
+use crate::expression::Move;
+use crate::goal_scope::{Verdict, judge_now};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use explain::views::raft::hold_rules;
+use predict::network::Network;
+use predict::turn_on::TurnOn;
+use protocol::query::encryption::SECRET;
+use protocol::scenario::MoveProgress;
+use protocol::{Fault, Input, TermId};
+use script::{Duration, Number};
+use session::Session;
+use sha2::{Digest, Sha256};
 
-/// One action of a scripted learner.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Move {
-    /// Answers the current step's prediction with this option, from 1.
-    Choose(u16),
-    /// Completes a step that has no actions.
-    Continue,
-    /// Enters a value.
-    Enter {
-        /// The action or goal that it answers, counted from 1; by default the first that asks for a value.
-        goal: Option<u16>,
-        /// The value, which may have placeholders.
-        value: Template,
-    },
-    /// Types lines into a terminal.
-    Line {
-        /// The terminal, counted from 1. It is opened if necessary.
-        terminal: u32,
-        /// One or more lines, without a trailing newline.
-        line: String,
-        /// Whether the next move waits for the command to finish.
-        wait: bool,
-    },
-    /// Sends Ctrl-C to a terminal.
-    Interrupt(u32),
-    /// Injects or clears a fault. The name `leader` refers to the current leader.
-    Fault(Fault),
-    /// Cuts all links of a member, or with `false` restores them.
-    Isolate(String, bool),
-    /// Cuts a member off from the majority, together with the other voters that are not needed for one.
-    IsolateMinority(String),
-    /// Crashes a majority of the voters, sparing this one if there are others.
-    CrashMajority(String),
-    /// Clears the faults.
-    Recover(Recovery),
-    /// Adds a new key for a resource to the configuration of the API server with this name, by default the first,
-    /// unless it encrypts the resource already.
-    Encrypt(String, Option<String>),
-    /// Turns encryption at rest on with this configuration, or off, for the API server with this index or for all.
-    Encryption(Option<String>, Option<usize>),
-    /// Saves a file in the editor.
-    File {
-        /// An absolute path, or one under the home directory.
-        path: String,
-        /// The new contents.
-        text: String,
-    },
-    /// Holds requests at a stage, in one process or in all.
-    Hold(Stage, Option<String>),
-    /// Releases the requests held at a stage.
-    Release(Stage, Option<String>),
-    /// Switches a safeguard on or off.
-    Safeguard(Safeguard, bool),
-    /// Starts or stops the workload of the Guarantees panel.
-    Workload(WorkloadAction),
-    /// Advances virtual time by this many nanoseconds.
-    Sleep(u64),
-    /// Advances virtual time until a condition holds.
-    Wait {
-        /// An expression about the cluster's current state.
-        condition: Program,
-        /// The virtual nanoseconds after which the move fails.
-        timeout: u64,
-    },
-    /// Pauses the cluster until the user presses a button with this label. Only a [`crate::live_scenario`] has a user.
-    Pause(Translated),
-}
+/// The time in which a command must end, and by default a condition must hold.
+pub const TIMEOUT: Duration = Duration::seconds(600);
+const MAX_FSYNC: Duration = Duration::seconds(60);
 
-/// What [`Move::Recover`] repairs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Recovery {
-    /// The members, their links and their held messages.
-    Etcd,
-    /// Also every other process, and the held requests.
-    All,
-}
-
-const KINDS: [&str; 14] = [
-    "answer",
-    "enter",
-    "line",
-    "interrupt",
-    "fault",
-    "encryption",
-    "encrypt",
-    "file",
-    "hold",
-    "release",
-    "safeguard",
-    "workload",
-    "sleep",
-    "wait",
-];
-
-/// Maximum duration of a sleep, in seconds.
-const MAX_SLEEP: u64 = 3600;
-/// The default `timeout` of a wait, in nanoseconds.
-const WAIT_TIMEOUT: u64 = 600_000_000_000;
-/// Maximum duration of an fsync, in seconds.
-const MAX_FSYNC: u64 = 60;
-
-/// Parses a Go duration of at most an hour into nanoseconds.
-pub(crate) fn duration(text: &str) -> Option<u64> {
-    let nanos = u64::try_from(gocompat::time::parse_duration(text).ok()?).ok()?;
-    (nanos <= MAX_SLEEP * 1_000_000_000).then_some(nanos)
-}
-
-/// Reads a required duration, in nanoseconds.
-pub(crate) fn required_duration(node: &Node) -> Option<u64> {
-    let nanos = duration(&node.string());
-    if nanos.is_none() {
-        node.report(format!("must be a time such as 5s or 1500ms, at most {MAX_SLEEP}s"));
-    }
-    nanos
-}
-
-/// Reads the name of one of `choices`, which is required.
-fn named<T: Copy>(node: &Node, choices: &[T], name: fn(T) -> &'static str) -> Option<T> {
-    node.required_string();
-    node.choice(choices, name)
-}
-
-fn fault(node: &Node) -> Option<Move> {
-    let field = node.get("fault");
-    let action = field.one_of(&[
-        "crash",
-        "stop",
-        "restart",
-        "pause",
-        "resume",
-        "lead",
-        "isolate",
-        "reconnect",
-        "cut",
-        "heal",
-        "stop-host",
-        "start-host",
-        "slow-disk",
-        "isolate-minority",
-        "crash-majority",
-        "recover",
-        "recover-etcd",
-    ]);
-    if ["recover", "recover-etcd"].contains(&action.as_str()) {
-        node.allow_fields(&["fault"]);
-        return Some(Move::Recover(if action == "recover" { Recovery::All } else { Recovery::Etcd }));
-    }
-    if action == "slow-disk" {
-        node.allow_fields(&["fault", "member", "fsync"]);
-        let fsync = duration(&node.get("fsync").string()).filter(|nanos| *nanos <= MAX_FSYNC * 1_000_000_000);
-        if fsync.is_none() {
-            node.get("fsync").report(format!("must be a time such as 200ms, at most {MAX_FSYNC}s"));
+/// Checks a move outside the page's own scenarios.
+pub fn check(script: Move, node: &Node) -> Option<Move> {
+    match &script {
+        Move::Pause { .. } => node.report("is not a move here: only the page's own scenarios can pause"),
+        Move::Wait { wait, .. } if let Some(name) = crate::goal_names::history_name(wait) => {
+            node.get("wait").report(format!("can read only the cluster's current state, not {name}"))
         }
-        let process = node.get("member").required_string();
-        return Some(Move::Fault(Fault::SlowDisk { process, fsync: fsync? }));
+        Move::Fault(script::Fault::SlowDisk { fsync, .. }) if fsync.0 > MAX_FSYNC.0 => {
+            node.get("fsync").report(format!("must be a time such as 200ms, at most {MAX_FSYNC}"))
+        }
+        _ => {}
     }
-    if ["stop-host", "start-host"].contains(&action.as_str()) {
-        node.allow_fields(&["fault", "host"]);
-        let host = node.get("host").required_string();
-        return Some(Move::Fault(if action == "stop-host" {
-            Fault::StopHost { host }
-        } else {
-            Fault::StartHost { host }
-        }));
-    }
-    if ["cut", "heal"].contains(&action.as_str()) {
-        node.allow_fields(&["fault", "from", "to", "both"]);
-        let (from, to, both) = (
-            node.get("from").required_string(),
-            node.get("to").required_string(),
-            node.get("both").boolean(false),
-        );
-        return Some(Move::Fault(if action == "cut" {
-            Fault::Cut { from, to, both }
-        } else {
-            Fault::Heal { from, to, both }
-        }));
-    }
-    node.allow_fields(&["fault", "member"]);
-    let process = node.get("member").required_string();
-    Some(match action.as_str() {
-        "crash" => Move::Fault(Fault::Crash { process }),
-        "stop" => Move::Fault(Fault::Stop { process }),
-        "restart" => Move::Fault(Fault::Restart { process }),
-        "pause" => Move::Fault(Fault::Pause { process }),
-        "resume" => Move::Fault(Fault::Resume { process }),
-        "lead" => Move::Fault(Fault::Lead { process }),
-        "isolate" | "reconnect" => Move::Isolate(process, action == "isolate"),
-        "isolate-minority" => Move::IsolateMinority(process),
-        "crash-majority" => Move::CrashMajority(process),
-        _ => return None,
-    })
+    Some(script)
 }
 
-impl Move {
-    /// Parses a command line, or an object with one of the keys in `KINDS`. Reports a diagnostic and returns
-    /// `None` for anything else.
-    pub fn parse(node: &Node) -> Option<Move> {
-        if let Some(line) = node.json.as_str() {
-            return Some(match line {
-                "continue" => Move::Continue,
-                line => Move::Line { terminal: 1, line: line.trim_end().to_owned(), wait: true },
-            });
+/// Like [`check`], for a list.
+pub fn check_all(moves: Vec<Move>, node: &Node) -> Vec<Move> {
+    node.convert(moves, check)
+}
+
+/// What a move needs next.
+pub enum Due {
+    /// These inputs.
+    Inputs(Vec<Input>),
+    /// More time, but no event after this virtual time, in nanoseconds.
+    Time(u64),
+    /// Nothing: it is complete.
+    Nothing,
+}
+
+/// Says what a move needs next. `offset` is added to the number of its terminal.
+///
+/// # Errors
+/// Fails like [`inputs`], or if the move has waited for too long.
+pub fn poll(
+    script: &Move,
+    progress: &mut MoveProgress,
+    offset: TermId,
+    session: &Session,
+) -> Result<Due, String> {
+    let term = if let Move::Line { terminal, .. } = script { terminal.0 + offset } else { 0 };
+    let since = *progress.since.get_or_insert(session.progress().now);
+    let Some(lines) = progress.sent else {
+        let inputs: Vec<Input> =
+            inputs(script, session)?.into_iter().flat_map(|input| typed(input, offset)).collect();
+        progress.sent = Some(session.lines_entered(term) + inputs.len() as u64);
+        return Ok(Due::Inputs(inputs));
+    };
+    let within = |limit: Duration| {
+        let until = since.saturating_add(limit.0);
+        session.progress().next.is_some_and(|next| next <= until).then_some(Due::Time(until))
+    };
+    match script {
+        Move::Sleep { sleep } => Ok(within(*sleep).unwrap_or(Due::Nothing)),
+        Move::Line { wait, .. } if session.lines_entered(term) < lines || *wait && session.is_busy(term) => {
+            within(TIMEOUT).ok_or_else(|| "the command had not ended after 10 virtual minutes".to_owned())
         }
-        let Some(kind) = KINDS.into_iter().find(|k| node.json.get(k).is_some()) else {
-            node.report(format!(
-                "is not a move; expected a command line, `continue`, or one of {}",
-                KINDS.join(", ")
-            ));
-            return None;
-        };
-        let value = node.get(kind);
-        let process = || Some(node.get("process").string()).filter(|name| !name.is_empty());
-        let terminal = |node: &Node, default| node.number(1, 8, default) as u32;
-        Some(match kind {
-            "answer" => {
-                node.allow_fields(&["answer"]);
-                Move::Choose(value.number(1, 9, None) as u16)
-            }
-            "enter" => {
-                node.allow_fields(&["enter", "goal"]);
-                let goal = Some(node.get("goal").number(1, 99, Some(0)) as u16).filter(|goal| *goal > 0);
-                Move::Enter { goal, value: value.required_template() }
-            }
-            "line" => {
-                node.allow_fields(&["terminal", "line", "wait"]);
-                Move::Line {
-                    terminal: terminal(&node.get("terminal"), Some(1)),
-                    line: value.required_string().trim_end().to_owned(),
-                    wait: node.get("wait").boolean(true),
-                }
-            }
-            "interrupt" => {
-                node.allow_fields(&["interrupt"]);
-                Move::Interrupt(terminal(&value, None))
-            }
-            "fault" => fault(node)?,
-            "encrypt" => {
-                node.allow_fields(&["encrypt", "process"]);
-                Move::Encrypt(value.required_string(), process())
-            }
-            "encryption" => {
-                node.allow_fields(&["encryption", "server"]);
-                let server = node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize;
-                Move::Encryption((!value.is_missing()).then(|| value.string()), server.checked_sub(1))
-            }
-            "file" => {
-                node.allow_fields(&["file", "text"]);
-                Move::File { path: value.required_string(), text: node.get("text").string() }
-            }
-            "hold" | "release" => {
-                node.allow_fields(&[kind, "process"]);
-                value.required_string();
-                let stage = value.stage()?;
-                if kind == "hold" { Move::Hold(stage, process()) } else { Move::Release(stage, process()) }
-            }
-            "safeguard" => {
-                node.allow_fields(&["safeguard", "enabled"]);
-                Move::Safeguard(
-                    named(&value, Safeguard::ALL, Safeguard::name)?,
-                    node.get("enabled").boolean(false),
+        Move::Wait { wait, timeout } => match (judge_now(wait, session), timeout.unwrap_or(TIMEOUT)) {
+            (Verdict::Holds, _) => Ok(Due::Nothing),
+            (Verdict::Fails(error) | Verdict::Unknown(error), limit) => within(limit).ok_or_else(|| {
+                format!(
+                    "the condition did not hold within {limit}{}{error}",
+                    if error.is_empty() { "" } else { ": " }
                 )
-            }
-            "workload" => {
-                node.allow_fields(&["workload"]);
-                Move::Workload(named(&value, &WorkloadAction::ALL, WorkloadAction::name)?)
-            }
-            "sleep" => {
-                node.allow_fields(&["sleep"]);
-                Move::Sleep(required_duration(&value)?)
-            }
-            _ => {
-                node.allow_fields(&["wait", "timeout"]);
-                let (condition, timeout) = (value.program()?, node.get("timeout"));
-                if let Some(name) = crate::goal_names::history_name(&condition) {
-                    value.report(format!("can read only the cluster's current state, not {name}"));
-                }
-                let timeout = if timeout.is_missing() { WAIT_TIMEOUT } else { required_duration(&timeout)? };
-                Move::Wait { condition, timeout }
-            }
-        })
+            }),
+        },
+        _ => Ok(Due::Nothing),
     }
+}
 
-    /// Describes the move for error messages.
-    pub fn describe(&self) -> String {
-        let both = |both: bool| if both { " (both ways)" } else { "" };
-        match self {
-            Move::Choose(n) => format!("answer: {n}"),
-            Move::Continue => "continue".to_owned(),
-            Move::Enter { value, .. } => {
-                format!("enter: {}", value.fill(|p| Some(format!("{{{}}}", p.source()))).unwrap_or_default())
-            }
-            Move::Line { terminal: 1, line, .. } => line.clone(),
-            Move::Line { terminal, line, .. } => format!("[{terminal}] {line}"),
-            Move::Interrupt(1) => "Ctrl-C".to_owned(),
-            Move::Interrupt(terminal) => format!("[{terminal}] Ctrl-C"),
-            Move::Fault(f) => match f {
-                Fault::Crash { process } => format!("crash {process}"),
-                Fault::Stop { process } => format!("stop {process}"),
-                Fault::Restart { process } => format!("restart {process}"),
-                Fault::Pause { process } => format!("pause {process}"),
-                Fault::Resume { process } => format!("resume {process}"),
-                Fault::Lead { process } => format!("make {process} the leader"),
-                Fault::Cut { from, to, both: b } => format!("cut {from} → {to}{}", both(*b)),
-                Fault::Heal { from, to, both: b } => format!("heal {from} → {to}{}", both(*b)),
-                Fault::StopHost { host } => format!("stop host {host}"),
-                Fault::StartHost { host } => format!("start host {host}"),
-                Fault::SlowDisk { process, fsync } => {
-                    format!("slow disk {process}: {}s", *fsync as f64 / 1e9)
-                }
-                other => format!("{other:?}"),
-            },
-            Move::Isolate(member, true) => format!("isolate {member}"),
-            Move::Isolate(member, false) => format!("reconnect {member}"),
-            Move::IsolateMinority(member) => format!("isolate a minority with {member}"),
-            Move::CrashMajority(member) => format!("crash a majority without {member}"),
-            Move::Recover(Recovery::Etcd) => "recover etcd".to_owned(),
-            Move::Recover(Recovery::All) => "recover".to_owned(),
-            Move::Encrypt(resource, _) => format!("encrypt: {resource}"),
-            Move::Wait { condition, .. } => format!("wait: {}", condition.source()),
-            Move::Pause(label) => format!("pause: {}", label.en),
-            Move::Encryption(None, _) => "encryption: off".to_owned(),
-            Move::Encryption(Some(text), _) => format!("encryption:\n{text}"),
-            Move::File { path, text } => format!("{path}:\n{text}"),
-            Move::Hold(stage, _) => format!("hold: {}", stage.id()),
-            Move::Release(stage, _) => format!("release: {}", stage.id()),
-            Move::Safeguard(safeguard, true) => format!("enable {}", safeguard.name()),
-            Move::Safeguard(safeguard, false) => format!("disable {}", safeguard.name()),
-            Move::Workload(action) => format!("workload: {}", action.name()),
-            Move::Sleep(nanos) => format!("sleep {}", *nanos as f64 / 1e9),
-        }
+/// Returns an input as a terminal sends it, one line at a time.
+fn typed(input: Input, offset: TermId) -> Vec<Input> {
+    match input {
+        Input::TermLine { term, line } => line
+            .split('\n')
+            .map(|line| Input::TermLine { term: term + offset, line: line.to_owned() })
+            .collect(),
+        Input::TermInterrupt { term } => vec![Input::TermInterrupt { term: term + offset }],
+        other => vec![other],
     }
+}
+
+/// Returns the inputs that the page sends for a move. One that waits or replies to a lesson has none.
+///
+/// # Errors
+/// Fails if the move names `leader` and there is none, or if the cluster does not allow it.
+pub fn inputs(script: &Move, session: &Session) -> Result<Vec<Input>, String> {
+    Ok(vec![match script.clone() {
+        Move::Answer { .. } | Move::Continue | Move::Enter { .. } => return Ok(Vec::new()),
+        Move::Sleep { .. } | Move::Wait { .. } | Move::Pause { .. } => return Ok(Vec::new()),
+        Move::Fault(fault) => return fault_inputs(fault, session),
+        Move::Encrypt { encrypt: resource, process } => {
+            return encrypt(&resource, process.as_deref(), session);
+        }
+        Move::Line { terminal, line, .. } => Input::TermLine { term: terminal.0, line },
+        Move::Interrupt { interrupt } => Input::TermInterrupt { term: interrupt.0 },
+        Move::Encryption { encryption, server } => {
+            Input::Encryption { config: encryption, server: server.map(Number::index) }
+        }
+        Move::File { file, text } => Input::WriteFile { path: file, data: text.into_bytes() },
+        Move::Hold { hold, process } => Input::Hold { trace: None, stage: hold.0, process },
+        Move::Release { release, process } => Input::Release { trace: None, stage: release.0, process },
+        Move::Safeguard { safeguard, enabled } => Input::Safeguard { safeguard: safeguard.0, enabled },
+        Move::Workload { workload } => Input::Workload(workload.0),
+    }])
+}
+
+fn fault_inputs(fault: script::Fault, session: &Session) -> Result<Vec<Input>, String> {
+    use script::Fault::*;
+    let name = |member| resolve(member, session);
+    let links = |member: String, fault: fn(String, String) -> Fault| {
+        let others = session.probe().members().into_iter().filter(|other| other.name != member);
+        others.map(|other| fault(member.clone(), other.name)).collect()
+    };
+    let cut = |from, to| Fault::Cut { from, to, both: true };
+    let faults = match fault {
+        Crash { member } => vec![Fault::Crash { process: name(member)? }],
+        Stop { member } => vec![Fault::Stop { process: name(member)? }],
+        Restart { member } => vec![Fault::Restart { process: name(member)? }],
+        Pause { member } => vec![Fault::Pause { process: name(member)? }],
+        Resume { member } => vec![Fault::Resume { process: name(member)? }],
+        Lead { member } => vec![Fault::Lead { process: member }],
+        Cut { from, to, both } => vec![Fault::Cut { from: name(from)?, to: name(to)?, both }],
+        Heal { from, to, both } => vec![Fault::Heal { from: name(from)?, to: name(to)?, both }],
+        StopHost { host } => vec![Fault::StopHost { host }],
+        StartHost { host } => vec![Fault::StartHost { host }],
+        SlowDisk { member, fsync } => vec![Fault::SlowDisk { process: name(member)?, fsync: fsync.0 }],
+        Isolate { member } => links(name(member)?, cut),
+        Reconnect { member } => links(name(member)?, |from, to| Fault::Heal { from, to, both: true }),
+        IsolateMinority { member } => match split_voters(member, session)? {
+            (minority, _) if minority.is_empty() => {
+                return Err("a single voter cannot be in a minority".into());
+            }
+            (minority, majority) => minority
+                .iter()
+                .flat_map(|from| majority.iter().map(|to| cut(from.clone(), to.clone())))
+                .collect(),
+        },
+        CrashMajority { member } => {
+            split_voters(member, session)?.1.into_iter().map(|process| Fault::Crash { process }).collect()
+        }
+        Recover {} | RecoverEtcd {} => return Ok(recover(fault == Recover {}, session)),
+    };
+    Ok(faults.into_iter().map(Input::Fault).collect())
+}
+
+/// Replaces the name `leader` with that of the leader of the highest term.
+fn resolve(name: String, session: &Session) -> Result<String, String> {
+    if name != "leader" {
+        return Ok(name);
+    }
+    let leaders = session.probe().members().into_iter().filter(|member| member.role == "leader");
+    Ok(leaders.max_by_key(|member| member.term).ok_or("there is no leader")?.name)
+}
+
+/// Splits the voters into a minority with `member`, and the majority. A single voter is the majority.
+fn split_voters(member: String, session: &Session) -> Result<(Vec<String>, Vec<String>), String> {
+    let (member, cluster) = (resolve(member, session)?, session.probe().cluster(None));
+    let mut voters: Vec<String> = cluster.voters().map(|voter| voter.name.clone()).collect();
+    let index = voters.iter().position(|name| *name == member).ok_or(format!("{member} is not a voter"))?;
+    voters[..=index].rotate_right(1);
+    let majority = voters.split_off((voters.len() - cluster.quorum()).max(1).min(voters.len() - 1));
+    Ok((voters, majority))
+}
+
+fn recover(is_everything: bool, session: &Session) -> Vec<Input> {
+    let (cluster, holds) = (session.probe().cluster(None), hold_rules(session.world()));
+    let mut inputs: Vec<_> =
+        Network { cluster: &cluster, holds: &holds }.recovery().into_iter().map(Input::Fault).collect();
+    if is_everything {
+        let others = cluster.processes.iter().filter(|p| cluster.members.iter().all(|m| m.name != p.name));
+        inputs.extend(others.filter(|p| !p.alive || p.paused).map(|p| match p.name.clone() {
+            process if p.alive => Input::Fault(Fault::Resume { process }),
+            process => Input::Fault(Fault::Restart { process }),
+        }));
+        inputs.extend(session.world().sim().trace().holds().into_iter().filter_map(|hold| {
+            Some(Input::Release {
+                trace: hold.trace.map(|id| id.0),
+                stage: hold.stage?,
+                process: hold.process,
+            })
+        }));
+    }
+    inputs
+}
+
+/// Changes every API server's configuration, unless that would overwrite the different keys of another.
+fn encrypt(resource: &str, server: Option<&str>, session: &Session) -> Result<Vec<Input>, String> {
+    let servers = session.probe().cluster(None).apiservers;
+    let index = servers.iter().position(|other| server.is_none_or(|name| name == other.process.name));
+    let index = index.ok_or("no such API server")?;
+    let config = match TurnOn::plan(&session.probe().encryption(server), resource) {
+        TurnOn::Done => return Ok(Vec::new()),
+        TurnOn::Edit => return Err("the EncryptionConfiguration must be edited by hand".to_owned()),
+        TurnOn::Configure(config) => config,
+    };
+    // A query draws no random numbers, so the key is derived from the run.
+    let key = Sha256::digest(format!("{} {}", session.world().config().seed, session.progress().event));
+    let config = Some(config.replace(SECRET, &BASE64_STANDARD.encode(key)));
+    Ok(vec![Input::Encryption {
+        config,
+        server: servers.iter().any(|s| s.encryption_differs).then_some(index),
+    }])
 }

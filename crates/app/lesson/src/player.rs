@@ -2,20 +2,21 @@
 
 use crate::action::Kind;
 use crate::attempt::Attempt;
-use crate::goal_scope::{Verdict, judge_now};
+use crate::expression::Move;
 use crate::lesson_session::{LessonSession, parse};
-use crate::moves::Move;
+use crate::moves::{Due, TIMEOUT, poll};
 use crate::pace::{Pace, READING};
 use crate::progress;
 use crate::variables::Variant;
 use indexmap::IndexSet;
 use protocol::lesson::{LessonAction, Selection};
+use protocol::scenario::MoveProgress;
 use protocol::{Command, Event, FaultFailure, Input};
+use script::Number;
 use session::input_log::LoggedInput;
 use std::collections::BTreeSet;
 
-/// Time limits for a command, and for a step to end after its last move, in virtual nanoseconds.
-const COMMAND_TIMEOUT: u64 = 600_000_000_000;
+/// The time in which a step must end after its last move, in virtual nanoseconds.
 pub(crate) const STEP_TIMEOUT: u64 = 60_000_000_000;
 /// Number of events between checks of a wait condition.
 const SLICE: u64 = 50;
@@ -111,7 +112,7 @@ impl Player {
     pub(crate) fn set_up(engine: LessonSession, moves: &[Move]) -> Result<Player, String> {
         let mut player = Player::with(engine, SETUP_TERMINALS);
         for (i, m) in moves.iter().enumerate() {
-            player.play(m).map_err(|reason| format!("move {} ({}): {reason}", i + 1, m.describe()))?;
+            player.play(m).map_err(|reason| format!("move {} ({m}): {reason}", i + 1))?;
         }
         let terminals = core::mem::take(&mut player.terminals);
         terminals.iter().for_each(|&term| player.input(Input::TermClose { term }));
@@ -135,12 +136,15 @@ impl Player {
     /// Runs until `condition` holds or `limit` virtual nanoseconds pass. Returns whether it holds.
     pub(crate) fn wait(&mut self, limit: u64, condition: impl Fn(&LessonSession) -> bool) -> bool {
         let until = self.engine.progress().now.saturating_add(limit);
-        let mut next = self.engine.progress().next;
-        while !condition(&self.engine) && next.is_some_and(|t| t <= until) {
-            next = self.engine.run(SLICE, until, true).next;
-            self.collect_rejections();
+        while !condition(&self.engine) && self.engine.progress().next.is_some_and(|t| t <= until) {
+            self.run_slice(until);
         }
         condition(&self.engine)
+    }
+
+    fn run_slice(&mut self, until: u64) {
+        self.engine.run(SLICE, until, true);
+        self.collect_rejections();
     }
 
     /// Pauses to read. That usually takes `time`, in virtual nanoseconds, but the player's pace decides.
@@ -184,7 +188,7 @@ impl Player {
     /// Fails if the move does not apply to the current step, is rejected or times out.
     pub fn play(&mut self, m: &Move) -> Result<(), String> {
         match m {
-            Move::Choose(option) => {
+            Move::Answer { answer } => {
                 let has_open_question = |d: &LessonSession| {
                     let now = d.attempt().and_then(|s| s.current());
                     now.is_some_and(|(step, state)| step.predict.is_some() && state.choice.is_none())
@@ -192,7 +196,10 @@ impl Player {
                 if !self.settle(has_open_question) {
                     return Err("no question is open".to_owned());
                 }
-                self.input(Input::Lesson(LessonAction::Choose { step: self.step(), option: *option }));
+                self.input(Input::Lesson(LessonAction::Choose {
+                    step: self.step(),
+                    option: answer.0 as u16,
+                }));
             }
             Move::Continue => {
                 let can_continue = |d: &LessonSession| {
@@ -203,37 +210,26 @@ impl Player {
                 }
                 self.input(Input::Lesson(LessonAction::Continue { step: self.step() }));
             }
-            Move::Enter { goal, value } => {
+            Move::Enter { goal, enter } => {
                 let attempt = self.engine.attempt().ok_or("no step has started")?;
-                let action = goal.or(self.open_values().first().copied()).ok_or("no value is asked for")?;
-                let value = attempt.scope(self.engine.session()).fill(value)?;
+                let action = goal
+                    .map(|goal| goal.0 as u16)
+                    .or(self.open_values().first().copied())
+                    .ok_or("no value is asked for")?;
+                let value = attempt.scope(self.engine.session()).fill(enter)?;
                 self.entered.insert((self.step(), action));
                 self.enter(action, &value);
             }
-            Move::Line { terminal, line, wait } => {
-                let term = terminal + self.terminal_offset;
-                self.terminal(term);
-                for line in line.split('\n') {
-                    self.input(Input::TermLine { term, line: line.to_owned() });
-                }
-                if *wait && !self.wait(COMMAND_TIMEOUT, |d| !d.session().command_log().is_running(term)) {
-                    return Err("the command had not ended after 10 virtual minutes".to_owned());
-                }
+            Move::Line { terminal, .. } => self.terminal(terminal.0 + self.terminal_offset),
+            _ => {}
+        }
+        let mut progress = MoveProgress::default();
+        loop {
+            match poll(m, &mut progress, self.terminal_offset, self.engine.session())? {
+                Due::Inputs(inputs) => inputs.into_iter().for_each(|input| self.input(input)),
+                Due::Time(until) => self.run_slice(until),
+                Due::Nothing => break,
             }
-            Move::Interrupt(terminal) => {
-                self.input(Input::TermInterrupt { term: terminal + self.terminal_offset })
-            }
-            Move::Sleep(nanos) => drop(self.wait(*nanos, |_| false)),
-            Move::Wait { condition, timeout } => {
-                self.wait(*timeout, |engine| judge_now(condition, engine.session()) == Verdict::Holds);
-                if let Verdict::Fails(error) | Verdict::Unknown(error) =
-                    judge_now(condition, self.engine.session())
-                {
-                    let (seconds, colon) = (*timeout as f64 / 1e9, if error.is_empty() { "" } else { ": " });
-                    return Err(format!("the condition did not hold within {seconds}s{colon}{error}"));
-                }
-            }
-            other => other.inputs(self.engine.session())?.into_iter().for_each(|input| self.input(input)),
         }
         self.take_rejections()
     }
@@ -253,9 +249,8 @@ impl Player {
     /// Names the first move that failed.
     pub fn play_all(&mut self, moves: &[Move]) -> Result<(), String> {
         for (i, m) in moves.iter().enumerate() {
-            self.play(m).map_err(|reason| {
-                format!("move {} ({}) in step {}: {reason}", i + 1, m.describe(), self.step())
-            })?;
+            self.play(m)
+                .map_err(|reason| format!("move {} ({m}) in step {}: {reason}", i + 1, self.step()))?;
         }
         self.settle(|d| d.attempt().is_some_and(|s| s.done));
         Ok(())
@@ -309,7 +304,7 @@ impl Player {
     /// # Errors
     /// Fails if a move fails.
     pub fn play_step(&mut self, index: usize, moves: &[Move]) -> Result<bool, String> {
-        if !moves.iter().any(|m| matches!(m, Move::Choose(_))) {
+        if !moves.iter().any(|m| matches!(m, Move::Answer { .. })) {
             self.choose(index)?;
         }
         for (n, m) in moves.iter().enumerate() {
@@ -320,7 +315,7 @@ impl Player {
             while !matches!(m, Move::Enter { .. }) && self.is_at_ordered_value(index) && self.do_action()? {
                 self.do_implied_actions(index)?;
             }
-            self.play(m).map_err(|reason| format!("{} in step {}: {reason}", m.describe(), self.step()))?;
+            self.play(m).map_err(|reason| format!("{m} in step {}: {reason}", self.step()))?;
         }
         self.conclude_step(index)
     }
@@ -391,7 +386,7 @@ impl Player {
         let current = self.engine.attempt().and_then(Attempt::current).filter(|_| self.is_at(index));
         let open = current.filter(|(step, state)| state.is_asking(step));
         match open.and_then(|(step, _)| step.predict.as_ref()) {
-            Some(predict) => self.play(&Move::Choose(predict.right)),
+            Some(predict) => self.play(&Move::Answer { answer: Number(predict.right.0) }),
             None => Ok(()),
         }
     }
@@ -433,14 +428,14 @@ impl Player {
             return Ok(false);
         }
         let pause = action.pause;
-        let limit = if action.kind == Kind::Wait { COMMAND_TIMEOUT } else { STEP_TIMEOUT };
+        let limit = if action.kind == Kind::Wait { TIMEOUT.0 } else { STEP_TIMEOUT };
         match action.kind.clone() {
             Kind::Run(run) => {
                 let line = state.line(&run)?;
                 if self.engine.session().command_log().is_running(run.terminal) {
                     return Err(format!("terminal {} is still running a command", run.terminal));
                 }
-                self.play(&Move::Line { terminal: run.terminal, line, wait: !run.background })?;
+                self.play(&Move::line(run.terminal, &line, !run.background))?;
             }
             Kind::Control(_) => {
                 state.inputs.clone().into_iter().for_each(|input| self.input(input));

@@ -1,10 +1,11 @@
 //! Decides whether one action is met, and says why a try did not meet it.
 
 use crate::action::{ActionSpec, Kind, Mistake, OfferedCommand, is_same_line};
+use crate::expression::Expression;
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::sent_requests;
 use crate::target::{self, Target};
-use cel::{Program, Value};
+use cel::Value;
 use collect::CollectTree;
 use protocol::lesson::{Miss, Selection, SentRequest, TimelinePosition};
 use protocol::{Fault, Input};
@@ -20,7 +21,7 @@ const SOLUTION_RETURNS: u64 = 1_000_000_000;
 pub type Placeholders = BTreeMap<String, String>;
 
 /// Evaluates placeholders.
-pub fn capture<'a>(scope: &GoalScope, programs: impl Iterator<Item = &'a Program>) -> Placeholders {
+pub fn capture<'a>(scope: &GoalScope, programs: impl Iterator<Item = &'a Expression>) -> Placeholders {
     programs.filter_map(|p| Some((p.source().to_owned(), scope.display(p)?))).collect_tree()
 }
 
@@ -122,7 +123,10 @@ impl ActionState {
             Kind::Run(run) => self.run(run, action.cel.as_ref(), scope, tries),
             Kind::Control(moves) => {
                 if self.inputs.is_empty() {
-                    let inputs = moves.iter().map(|m| m.inputs(scope.session)).collect::<Result<Vec<_>, _>>();
+                    let inputs = moves
+                        .iter()
+                        .map(|m| crate::moves::inputs(m, scope.session))
+                        .collect::<Result<Vec<_>, _>>();
                     self.inputs = inputs.unwrap_or_default().concat();
                 }
                 let is_used = !self.inputs.is_empty()
@@ -169,7 +173,7 @@ impl ActionState {
     fn run(
         &mut self,
         run: &OfferedCommand,
-        cel: Option<&Program>,
+        cel: Option<&Expression>,
         scope: &GoalScope,
         tries: &Tries,
     ) -> Verdict {
@@ -288,7 +292,7 @@ fn is_same_value(value: &str, text: &str) -> bool {
 }
 
 /// Evaluates the expression of an enter action to the values that it names, of which there is at least one.
-pub fn values(program: &Program, scope: &GoalScope) -> Result<Vec<String>, String> {
+pub fn values(program: &Expression, scope: &GoalScope) -> Result<Vec<String>, String> {
     match program.eval(scope).map_err(|error| error.to_string())? {
         Value::List(all) if !all.is_empty() => Ok(all.iter().map(Value::shown).collect()),
         Value::List(_) | Value::Null => Err(format!("{} has no value", program.source())),

@@ -3,14 +3,12 @@
 use crate::action::{ActionSpec, Kind};
 use crate::advice;
 use crate::attempt::{Attempt, StepState};
-use crate::format::{Lesson, Predict, StepSpec};
+use crate::expression::{Expression, Keep, Markup, Move, Predict, Text, UNKNOWN};
+use crate::format::{Lesson, StepSpec};
 use crate::goal_scope::{GoalScope, Verdict};
-use crate::keep::{Keep, KeepState};
-use crate::markup::{Markup, Text, UNKNOWN};
-use crate::moves::Move;
+use crate::keep::KeepState;
 use crate::progress::{self, Placeholders};
 use crate::target;
-use cel::Program;
 use protocol::Input;
 use protocol::lesson::{
     self as page, ActionKind, ActionStatus, Help, KeepStatus, Lang, LessonAction, Line, Miss, Reading,
@@ -57,14 +55,14 @@ pub fn recap(lesson: &Lesson, lang: Lang) -> Option<page::Recap> {
         question: line(&review.question),
         options: review.options.iter().map(line).collect(),
         choice: None,
-        right: Some(review.right),
-        why: line(&review.why),
+        right: Some(review.right.0 as u16),
+        why: review.why.as_ref().map(line).unwrap_or_default(),
     });
     Some(page::Recap {
         points: recap.points.iter().map(line).collect(),
         commands: recap.commands.clone(),
         review,
-        view: recap.view.as_ref().map(|view| view.render(&|_| UNKNOWN.to_owned())),
+        view: recap.stage.as_ref().map(|view| view.render(&|_| UNKNOWN.to_owned())),
     })
 }
 
@@ -75,7 +73,7 @@ pub fn describe(action: &ActionSpec, lang: Lang, blank: &str) -> Line {
         (None, Kind::Run(run)) => {
             vec![page::Inline::Code(run.line.fill(|_| Some(blank.to_owned())).unwrap_or_default())]
         }
-        (None, Kind::Control(moves)) => moves.iter().map(|m| page::Inline::Code(m.describe())).collect(),
+        (None, Kind::Control(moves)) => moves.iter().map(|m| page::Inline::Code(m.to_string())).collect(),
         (None, Kind::Step(phase)) => vec![page::Inline::Code(phase.id().to_owned())],
         (None, _) => Vec::new(),
     }
@@ -122,7 +120,7 @@ struct StepRenderer<'a> {
 
 impl StepRenderer<'_> {
     /// Returns a placeholder's captured value, or its value now if there is no capture.
-    fn value(&self, captured: Option<&Placeholders>, program: &Program) -> String {
+    fn value(&self, captured: Option<&Placeholders>, program: &Expression) -> String {
         let value = match captured {
             Some(captured) => captured.get(program.source()).cloned(),
             None => self.scope.display(program),
@@ -136,7 +134,7 @@ impl StepRenderer<'_> {
 
     /// Renders the text of an action whose turn has not come. Only what the step remembers will be the same by then.
     fn preview(&self, text: &Text) -> Line {
-        let is_settled = |program: &Program| program.names().iter().all(|name| name == "was");
+        let is_settled = |program: &Expression| program.names().iter().all(|name| name == "was");
         text.get(self.lang).line(&|p| if is_settled(p) { self.value(None, p) } else { "…".to_owned() })
     }
 
@@ -146,7 +144,7 @@ impl StepRenderer<'_> {
 
     fn render(&self) -> page::Step {
         let (step, state) = (self.step, self.state);
-        let early = |program: &Program| self.value(Some(&state.at_start), program);
+        let early = |program: &Expression| self.value(Some(&state.at_start), program);
         let is_complete =
             self.ended || step.actions.is_empty() && !state.is_asking(step) && !state.is_broken();
         let current =
@@ -235,7 +233,7 @@ impl StepRenderer<'_> {
 
     /// Renders a text if all its placeholders have a value.
     fn known(&self, text: &Text, captured: Option<&Placeholders>) -> Option<Line> {
-        let has_value = |program: &Program| match captured {
+        let has_value = |program: &Expression| match captured {
             Some(captured) => captured.contains_key(program.source()),
             None => self.scope.display(program).is_some(),
         };
@@ -257,8 +255,8 @@ impl StepRenderer<'_> {
             question: early(&predict.question),
             options: predict.options.iter().map(early).collect(),
             choice: self.state.choice,
-            right: is_complete.then_some(predict.right),
-            why: self.line(is_complete.then_some(&predict.why), self.late()),
+            right: is_complete.then_some(predict.right.0 as u16),
+            why: self.line(predict.why.as_ref().filter(|_| is_complete), self.late()),
         }
     }
 
@@ -350,7 +348,7 @@ impl StepRenderer<'_> {
     }
 
     fn inputs(&self, moves: &[Move]) -> Vec<protocol::Input> {
-        moves.iter().filter_map(|m| m.inputs(self.scope.session).ok()).flatten().collect()
+        moves.iter().filter_map(|m| crate::moves::inputs(m, self.scope.session).ok()).flatten().collect()
     }
 
     /// Returns the moves that solve a goal.

@@ -4,18 +4,19 @@
 //! output that the answer prints, and an input log from which the page builds the same cluster. A
 //! [`crate::live_scenario`] is played in the running cluster instead.
 
+use crate::diagnostics::{Diagnostics, Node, Rules, to_value};
 use crate::evidence::Evidence;
+use crate::expression::{Expression, Move};
 use crate::format;
 use crate::goal_context::GoalContext;
 use crate::goal_scope::{GoalScope, Verdict};
 use crate::lesson_session::LessonSession;
-use crate::moves::Move;
+use crate::moves::check_all;
 use crate::player::{BACKEND_PAUSE, Player};
-use crate::reader::{Diagnostics, Node, Rules};
-use cel::Program;
 use collect::CollectTree;
 use protocol::Config;
 use protocol::lesson::{self as page, EvidenceMark};
+use script::{Number, Script, Step, Text};
 use session::CommandRecord;
 use session::share_link::Run;
 
@@ -25,18 +26,10 @@ pub struct Scenario {
     pub config: Config,
     /// The `files`, followed by the `setup`.
     pub(crate) setup: Vec<Move>,
-    pub(crate) steps: Vec<ScenarioStep>,
+    pub(crate) steps: Vec<Step<Expression>>,
     evidence: Evidence,
-    /// The file that the editor shows, if the scenario chooses one.
-    open: Option<String>,
-}
-
-pub(crate) struct ScenarioStep {
-    /// What it does, in Markdown; empty unless it is in one language.
-    pub note: String,
-    pub moves: Vec<Move>,
-    /// What must be true after the moves.
-    claims: Vec<Program>,
+    /// The file that the editor shows, or empty.
+    open: String,
 }
 
 /// The result of [`Scenario::play`].
@@ -58,25 +51,38 @@ impl Scenario {
     /// Returns all diagnostics, one in each line.
     pub fn parse(text: &str) -> Result<Scenario, String> {
         let json = apimachinery::yaml::to_json_strict(text.as_bytes()).map_err(|e| e.to_string())?;
-        let diagnostics = Diagnostics::new(text, Rules::Strict);
-        let node = Node::root(&json, &diagnostics).get("scenario");
-        node.allow_fields(&["world", "files", "setup", "steps", "evidence", "open"]);
-        let config = format::config(&node.get("world"));
-        let files = format::files(&node.get("files"));
-        let open = node.get("open").json.as_str().map(str::to_owned);
-        if !node.get("open").is_missing() && !files.iter().any(|(path, _)| Some(path) == open.as_ref()) {
-            node.get("open").report("must be one of `files`");
-        }
-        let files = files.into_iter().map(|(path, text)| Move::File { path, text });
-        let setup = files.chain(moves(&node.get("setup"))).collect();
-        let steps: Vec<ScenarioStep> = node.get("steps").items().iter().map(step).collect();
-        if steps.iter().all(|step| step.claims.is_empty()) {
-            node.get("steps").report("needs `claims` for what the answer says");
-        }
-        let evidence = Evidence::parse(&node.get("evidence").required_if_strict());
+        let (document, diagnostics) = (to_value(&json), Diagnostics::new(text, Rules::Strict));
+        let node = Node::root(&document, &diagnostics).get("scenario");
+        let scenario = node.read().and_then(|script| Scenario::new(script, &node));
         let problems: Vec<String> = diagnostics.into_list().iter().map(ToString::to_string).collect();
-        let evidence = evidence.filter(|_| problems.is_empty()).ok_or_else(|| problems.join("\n"))?;
-        Ok(Scenario { config, setup, steps, evidence, open })
+        scenario.filter(|_| problems.is_empty()).ok_or_else(|| problems.join("\n"))
+    }
+
+    fn new(script: Script<Expression>, node: &Node) -> Option<Scenario> {
+        let Script { world, files, setup, mut steps, mut evidence, open, until } = script;
+        if let Some(until) = until {
+            node.require(until.steps.index() < steps.len(), "until", "has more steps than the scenario");
+            steps.truncate(until.steps.0 as usize);
+            evidence = Some(until.evidence);
+        }
+        node.require(open.is_empty() || files.contains_key(&open), "open", "must be one of `files`");
+        let has_claims = steps.iter().any(|step| !step.claims.is_empty());
+        node.require(has_claims, "steps", "needs `claims` for what the answer says");
+        node.require(evidence.is_some(), "evidence", "is missing");
+        let config = format::config(world, &files, node);
+        let files = files.into_iter().map(|(file, text)| Move::File { file, text });
+        Some(Scenario {
+            config,
+            setup: files.chain(check_all(setup, &node.get("setup"))).collect(),
+            steps: node.get("steps").convert(steps, step),
+            evidence: Evidence::new(evidence?, &node.get("evidence")),
+            open,
+        })
+    }
+
+    /// Returns the note of each step.
+    pub fn notes(&self) -> impl Iterator<Item = Option<&Text>> {
+        self.steps.iter().map(|step| step.note.as_ref())
     }
 
     /// Plays the scenario in a new cluster.
@@ -91,8 +97,10 @@ impl Scenario {
             return Err(format!("the set-up failed{}", transcript(command)));
         }
         let programs = self.steps.iter().flat_map(|step| &step.claims).chain(self.evidence.programs());
-        let mut context =
-            GoalContext::new(&programs.flat_map(Program::names).collect_tree(), player.engine.session());
+        let mut context = GoalContext::new(
+            &programs.flat_map(|program| program.names()).collect_tree(),
+            player.engine.session(),
+        );
         self.play_steps(player, &mut context)
             .map_err(|reason| context.commands().fold(reason, |text, command| text + &transcript(&command)))
     }
@@ -103,7 +111,7 @@ impl Scenario {
             let first = context.command_count();
             context.mark(player.engine.session());
             for m in &step.moves {
-                player.play(m).map_err(|reason| format!("{}: {reason}", m.describe()))?;
+                player.play(m).map_err(|reason| format!("{m}: {reason}"))?;
                 context.update(player.engine.session());
             }
             player.wait(BACKEND_PAUSE, |_| false);
@@ -118,7 +126,7 @@ impl Scenario {
         }
         let scope = GoalScope { session: player.engine.session(), context };
         let mut evidence = self.evidence.resolve(&scope).map_err(|reason| format!("evidence: {reason}"))?;
-        evidence.view.open = self.open.clone().unwrap_or_default();
+        evidence.view.open = self.open.clone();
         if let Some(EvidenceMark::Output { text, .. }) = &evidence.mark
             && !context.commands().any(|command| String::from_utf8_lossy(&command.output).contains(text))
         {
@@ -137,30 +145,18 @@ fn transcript(command: &CommandRecord) -> String {
     format!("\n$ {}\n{}", command.line, String::from_utf8_lossy(&command.output).trim_end())
 }
 
-fn moves(node: &Node) -> Vec<Move> {
-    node.items().iter().filter_map(Move::parse).collect()
-}
-
-/// Reads a step. An answer prints only commands, so its `note` must describe any other move.
-fn step(node: &Node) -> ScenarioStep {
+/// Checks a step. An answer prints only commands, so its `note` must describe any other move.
+fn step(step: Step<Expression>, node: &Node) -> Option<Step<Expression>> {
     node.allow_fields(&["note", "moves", "claims"]);
-    let moves = moves(&node.get("moves").required_if_strict());
-    for m in &moves {
+    node.require_fields(&["moves"]);
+    for m in step.moves.iter().filter(|m| !m.is_wait()) {
         match m {
-            Move::Line { terminal: 1, wait: true, .. } | Move::Sleep(_) | Move::Wait { .. } => {}
+            Move::Line { terminal: Number(1), wait: true, .. } => {}
             Move::Line { .. } => {
                 node.report("an answer has one terminal; run the command with `&` or `timeout`")
             }
-            _ if node.get("note").is_missing() => {
-                node.report(format!("needs a `note` for: {}", m.describe()))
-            }
-            _ => {}
+            _ => node.require(step.note.is_some(), "", &format!("needs a `note` for: {m}")),
         }
     }
-    let note = node.get("note").json.as_str().unwrap_or_default().to_owned();
-    ScenarioStep {
-        note,
-        moves,
-        claims: node.get("claims").items().iter().filter_map(Node::program).collect(),
-    }
+    Some(Step { moves: check_all(step.moves, &node.get("moves")), ..step })
 }

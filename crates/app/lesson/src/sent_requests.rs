@@ -8,7 +8,6 @@
 //!   - {verb: POST, target: /api/v1/namespaces/default/configmaps, body: "sha256:4f1c9a02be77", status: "201"}
 //! ```
 
-use crate::reader::Node;
 use apimachinery::codec;
 use apimachinery::json::Json;
 use protocol::lesson::SentRequest;
@@ -67,18 +66,6 @@ fn essential_target(target: &str) -> String {
     };
     let kept: Vec<&str> = query.split('&').filter(is_essential).collect();
     if kept.is_empty() { path.to_owned() } else { format!("{path}?{}", kept.join("&")) }
-}
-
-/// Reads an item of an action's `requests`.
-pub fn parse(node: &Node) -> SentRequest {
-    node.allow_fields(&["verb", "target", "body", "status"]);
-    let status = node.get("status");
-    SentRequest {
-        verb: node.get("verb").required_string(),
-        target: node.get("target").string(),
-        body: node.get("body").string(),
-        status: status.json.as_int().map_or_else(|| status.string(), |code| code.to_string()),
-    }
 }
 
 /// Reports whether there are `recorded` requests, and each of them was `sent`. An empty field of theirs matches any.

@@ -1,14 +1,13 @@
 //! What a find action accepts and what evidence names, and the selections in the cluster that match it.
 
+use crate::diagnostics::Node;
+use crate::expression::{Expression, Template};
 use crate::goal_changes;
 use crate::goal_scope::GoalScope;
-use crate::markup::Template;
-use crate::reader::Node;
-use cel::{Program, Value};
-use protocol::explanation::changes::Verb;
+use cel::Value;
 use protocol::lesson::{Selected, Selection, SelectionKind};
-use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
+use script::{Page, WriteFilter};
 use session::Session;
 use sim::journal::Change;
 use std::ops::RangeInclusive;
@@ -18,7 +17,7 @@ use trace::Phase;
 #[derive(Clone, Debug, PartialEq)]
 pub enum Target {
     Phase(Phase),
-    Write(WriteFilter),
+    Write(WriteFilter<Expression>),
     /// A key, or with a final `*` any key that starts with the rest.
     Key(Template),
     Revision {
@@ -39,16 +38,6 @@ pub enum Target {
     Metric(&'static str),
 }
 
-/// The writes that have all of the given properties.
-#[derive(Clone, Debug, PartialEq)]
-pub struct WriteFilter {
-    /// As in [`Target::Key`].
-    key: Option<Template>,
-    writer: Option<Template>,
-    revision: Option<Template>,
-    verb: Option<Verb>,
-}
-
 fn key_matches(pattern: &str, key: &[u8]) -> bool {
     pattern.strip_suffix('*').map_or(key == pattern.as_bytes(), |prefix| key.starts_with(prefix.as_bytes()))
 }
@@ -58,71 +47,44 @@ fn number<T: std::str::FromStr>(scope: &GoalScope, template: &Template) -> Resul
     text.parse().map_err(|_| format!("{text:?} is not a number"))
 }
 
-impl WriteFilter {
-    fn parse(node: &Node) -> WriteFilter {
-        node.allow_fields(&["key", "writer", "revision", "verb"]);
-        WriteFilter {
-            key: node.get("key").template(),
-            writer: node.get("writer").template(),
-            revision: node.get("revision").template(),
-            verb: node.get("verb").choice(&Verb::NAMES, |(_, name)| name).map(|(verb, _)| verb),
-        }
-    }
-
-    /// Returns the IDs of the matching writes, oldest first.
-    fn ids(&self, scope: &GoalScope) -> Result<Vec<u64>, String> {
-        let fill = |template: &Option<Template>| template.as_ref().map(|t| scope.fill(t)).transpose();
-        let (key, writer) = (fill(&self.key)?, fill(&self.writer)?);
-        let revision = self.revision.as_ref().map(|t| number::<i64>(scope, t)).transpose()?;
-        let matches = |change: &&Change| {
-            key.as_ref().is_none_or(|pattern| key_matches(pattern, &change.subject.key))
-                && writer.as_ref().is_none_or(|pattern| key_matches(pattern, change.writer.name.as_bytes()))
-                && revision.is_none_or(|revision| revision == change.revision)
-                // An attempt that lost a conflict has the revision of another write.
-                && self.verb.map_or(change.is_write(), |verb| verb == explain::change::describe(change).verb)
-        };
-        let journal = scope.session.world().sim().journal().records();
-        Ok(journal.changes().iter().filter(matches).map(|change| change.id).collect())
-    }
+/// Returns the IDs of the matching writes, oldest first.
+fn write_ids(filter: &WriteFilter<Expression>, scope: &GoalScope) -> Result<Vec<u64>, String> {
+    let fill = |template: &Option<Template>| template.as_ref().map(|t| scope.fill(t)).transpose();
+    let (key, writer) = (fill(&filter.key)?, fill(&filter.writer)?);
+    let revision = filter.revision.as_ref().map(|t| number::<i64>(scope, t)).transpose()?;
+    let matches = |change: &&Change| {
+        key.as_ref().is_none_or(|pattern| key_matches(pattern, &change.subject.key))
+            && writer.as_ref().is_none_or(|pattern| key_matches(pattern, change.writer.name.as_bytes()))
+            && revision.is_none_or(|revision| revision == change.revision)
+            // An attempt that lost a conflict has the revision of another write.
+            && filter.verb.map_or(change.is_write(), |verb| verb.0 == explain::change::describe(change).verb)
+    };
+    let journal = scope.session.world().sim().journal().records();
+    Ok(journal.changes().iter().filter(matches).map(|change| change.id).collect())
 }
 
 impl Target {
-    /// Returns the fields that name a target.
-    pub fn fields() -> [&'static str; 9] {
-        SelectionKind::ALL.map(SelectionKind::name)
-    }
-
-    /// Reads every target that an object names, the most specific last. A revision includes its key.
-    pub fn parse_all(node: &Node) -> Vec<Target> {
-        let target = |kind: SelectionKind| {
-            let value = Some(node.get(kind.name())).filter(|value| !value.is_missing())?;
-            Some(match kind {
-                SelectionKind::Key if !node.get("revision").is_missing() => return None,
-                SelectionKind::Key => Target::Key(value.template()?),
-                SelectionKind::Phase => Target::Phase(value.phase()?),
-                SelectionKind::Write => Target::Write(WriteFilter::parse(&value)),
-                SelectionKind::Revision => {
-                    Target::Revision { key: node.get("key").required_template(), revision: value.template()? }
-                }
-                SelectionKind::Field => Target::Field(value.template()?),
-                SelectionKind::Bytes => {
-                    value.allow_fields(&["from", "to"]);
-                    Target::Bytes(value.get("from").required_template(), value.get("to").required_template())
-                }
-                SelectionKind::Member => Target::Member(value.template()?),
-                SelectionKind::Page if value.json.as_obj().is_none() => Target::Page(value.template()?),
-                SelectionKind::Page => {
-                    value.allow_fields(&["key", "revision"]);
-                    let (key, revision) =
-                        (value.get("key").required_template(), value.get("revision").template());
-                    Target::Row { key, revision }
-                }
-                SelectionKind::Metric => {
-                    Target::Metric(value.choice(&METRICS.each_ref().map(|metric| metric.name), |name| name)?)
-                }
-            })
-        };
-        SelectionKind::ALL.into_iter().filter_map(target).collect()
+    /// Returns everything that an object names, in the order of [`SelectionKind::ALL`]. A revision includes its key.
+    pub fn all(named: script::Target<Expression>, node: &Node) -> Vec<Target> {
+        let script::Target { mut key, metric, member, phase, write, revision, page, field, bytes } = named;
+        node.require(revision.is_none() || key.is_some(), "key", "is missing");
+        let revision = revision.and_then(|revision| Some(Target::Revision { key: key.take()?, revision }));
+        let page = page.map(|page| match page {
+            Page::Id(id) => Target::Page(id),
+            Page::Row { key, revision } => Target::Row { key, revision },
+        });
+        let all = [
+            key.map(Target::Key),
+            metric.map(|metric| Target::Metric(metric.0)),
+            member.map(Target::Member),
+            phase.map(|phase| Target::Phase(phase.0)),
+            write.map(Target::Write),
+            revision,
+            page,
+            field.map(Target::Field),
+            bytes.map(|range| Target::Bytes(range.from, range.to)),
+        ];
+        all.into_iter().flatten().collect()
     }
 
     /// Returns the kind of the selections that match.
@@ -146,7 +108,7 @@ impl Target {
     }
 
     /// Returns the placeholder expressions.
-    pub fn programs(&self) -> impl Iterator<Item = &Program> {
+    pub fn programs(&self) -> impl Iterator<Item = &Expression> {
         let templates: Vec<&Template> = match self {
             Target::Phase(_) | Target::Metric(_) => Vec::new(),
             Target::Write(write) => {
@@ -176,7 +138,7 @@ impl Target {
             Target::Write(filter) => {
                 let journal = scope.session.world().sim().journal().records();
                 let command = |id: &u64| journal.get(*id).and_then(|change| change.commands.last().copied());
-                let best = filter.ids(scope)?.into_iter().rev().max_by_key(command);
+                let best = write_ids(filter, scope)?.into_iter().rev().max_by_key(command);
                 Selection::Write(best.ok_or("no write matches")?)
             }
             Target::Key(pattern) => {
@@ -220,7 +182,7 @@ impl Target {
     /// Reports whether a selection matches. Fails like [`Target::resolve`].
     pub fn accepts(&self, selection: &Selection, scope: &GoalScope) -> Result<bool, String> {
         Ok(match (self, selection, self.resolve(scope)?) {
-            (Target::Write(filter), Selection::Write(id), _) => filter.ids(scope)?.contains(id),
+            (Target::Write(filter), Selection::Write(id), _) => write_ids(filter, scope)?.contains(id),
             (Target::Key(pattern), Selection::Key(key), _) => {
                 key_matches(&scope.fill(pattern)?, key.as_bytes())
             }

@@ -4,11 +4,11 @@
 //! and expressions. A value is a function of the exercise's ID and digest, the learner's name and the variable's name.
 //! The named `expressions` are replaced in the same way, so that three translations need not repeat one.
 
-use crate::reader::Node;
-use apimachinery::json::Json;
+use crate::diagnostics::Node;
 use base64::prelude::{BASE64_STANDARD, Engine};
-use collect::CollectTree;
 use protocol::lesson as page;
+use script::{Scalar, VariableKind};
+use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 /// The characters of random names and passwords. As in Kubernetes' generated names, they cannot spell a word.
@@ -104,36 +104,39 @@ fn is_name(text: &str) -> bool {
         && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_')
 }
 
-fn value(node: &Node) -> String {
-    let text = node.json.as_int().map_or_else(|| node.required_string(), |n| n.to_string());
-    if text.len() <= MAX_VALUE {
-        return text;
-    }
-    node.report(format!("must not exceed {MAX_VALUE} bytes"));
-    String::new()
+fn value(Scalar(text): Scalar, node: &Node) -> Option<String> {
+    node.require(text.len() <= MAX_VALUE, "", &format!("must not exceed {MAX_VALUE} bytes"));
+    Some(text).filter(|text| text.len() <= MAX_VALUE)
 }
 
 impl Variable {
-    /// Reads a declaration, with its default value.
-    fn parse(node: &Node) -> Variable {
-        node.allow_fields(&["name", "kind", "default", "choices"]);
-        let name = node.get("name").required_string();
-        if !name.is_empty() && !is_name(&name) {
-            node.get("name").report("must start with a to z, and have only letters, digits, - and _");
-        }
-        let choices: Vec<String> = node.get("choices").items().iter().map(value).collect();
-        let kind = match node.get("kind").one_of(&["name", "password", "choice"]).as_str() {
-            "choice" => Kind::Choice(choices.clone()),
-            "password" => Kind::Password,
-            _ => Kind::Name,
+    /// Returns a variable that only stands for a text.
+    pub fn constant(name: &str, value: String) -> Variable {
+        Variable { name: name.to_owned(), kind: Kind::Name, value }
+    }
+
+    /// Checks a declaration, and returns the variable with its default value.
+    fn new(script::Variable { name, kind, default, choices }: script::Variable, node: &Node) -> Variable {
+        node.require(
+            is_name(&name),
+            "name",
+            "must start with a to z, and have only letters, digits, - and _",
+        );
+        let (count, choices) = (choices.len(), node.get("choices").convert(choices, value));
+        let kind = match kind.unwrap_or_default().0 {
+            VariableKind::Name => Kind::Name,
+            VariableKind::Password => Kind::Password,
+            VariableKind::Choice => Kind::Choice(choices),
         };
         match kind {
-            Kind::Choice(_) if (2..=MAX_CHOICES).contains(&choices.len()) => {}
-            Kind::Choice(_) => node.get("choices").report(format!("must be 2 to {MAX_CHOICES}")),
-            _ if !choices.is_empty() => node.get("choices").report("needs `kind: choice`"),
-            _ => {}
+            Kind::Choice(_) => node.require(
+                (2..=MAX_CHOICES).contains(&count),
+                "choices",
+                &format!("must be 2 to {MAX_CHOICES}"),
+            ),
+            _ => node.require(count == 0, "choices", "needs `kind: choice`"),
         }
-        Variable { name, kind, value: value(&node.get("default")) }
+        Variable { name, kind, value: value(default, &node.get("default")).unwrap_or_default() }
     }
 
     /// Returns the value in a variant of the exercise with this ID and digest, given that [`Variable::value`] is the
@@ -165,15 +168,11 @@ impl Variable {
 
 /// Reads the list of variables, with their default values.
 pub fn parse(list: &Node) -> Vec<Variable> {
-    let (items, mut all) = (list.items(), Vec::<Variable>::new());
-    if items.len() > MAX_VARIABLES {
-        list.report(format!("must be at most {MAX_VARIABLES}"));
-    }
-    for node in items.iter().take(MAX_VARIABLES) {
-        let variable = Variable::parse(node);
-        if all.iter().any(|other| other.name == variable.name) {
-            node.get("name").report("is declared twice");
-        }
+    let (declared, mut all): (Vec<_>, Vec<Variable>) = (list.read().unwrap_or_default(), Vec::new());
+    list.require(declared.len() <= MAX_VARIABLES, "", &format!("must be at most {MAX_VARIABLES}"));
+    for (variable, node) in declared.into_iter().zip(list.items()).take(MAX_VARIABLES) {
+        let variable = Variable::new(variable, &node);
+        node.require(all.iter().all(|other| other.name != variable.name), "name", "is declared twice");
         all.push(variable);
     }
     all
@@ -185,7 +184,7 @@ pub fn expressions(root: &Node, variables: &[Variable]) -> Vec<Variable> {
     if all.is_missing() {
         return Vec::new();
     }
-    let names = all.json.as_obj().filter(|_| root.json.to_text().matches("<<").count() <= MAX_USES);
+    let names = all.value.as_object().filter(|_| root.value.to_string().matches("<<").count() <= MAX_USES);
     if names.is_none() {
         all.report(format!("must be an object, in a file with at most {MAX_USES} uses of `<<name>>`"));
     }
@@ -194,43 +193,45 @@ pub fn expressions(root: &Node, variables: &[Variable]) -> Vec<Variable> {
         if !is_name(name) || variables.iter().any(|variable| variable.name == *name) {
             node.report("must have a name like a variable's, which no variable has");
         }
-        let mut source = fill(&node.required_string(), &node, variables);
+        let mut source = fill(&node.read::<Scalar>().unwrap_or_default().0, &node, variables);
         if source.len() > MAX_EXPRESSION {
             node.report(format!("must not exceed {MAX_EXPRESSION} bytes"));
             source.clear();
         }
         // Unlike parentheses, this can also start a placeholder.
-        Variable { name: name.clone(), kind: Kind::Name, value: format!("dyn({})", source.trim()) }
+        Variable::constant(name, format!("dyn({})", source.trim()))
     };
     names.iter().flat_map(|names| names.keys()).map(expression).collect()
 }
 
 /// Returns the document with each `<<name>>` and `<<name|base64>>` replaced, and reports those that cannot be.
-pub fn substitute(node: &Node, variables: &[Variable], expressions: &[Variable], variant: Variant) -> Json {
+pub fn substitute(node: &Node, variables: &[Variable], expressions: &[Variable], variant: Variant) -> Value {
     let all = || [variables, expressions].concat();
-    match node.json {
-        Json::Str(text)
+    match node.value {
+        Value::String(text)
             if variant == Variant::Labels
                 && node.path.split(['.', '[']).any(|field| WORDING.contains(&field)) =>
         {
             let label = |v: &Variable| Variable { value: format!("‹{}›", v.name), ..v.clone() };
             let labels: Vec<_> = variables.iter().map(label).chain(expressions.iter().cloned()).collect();
-            Json::Str(fill(&text.replace("|base64>>", ">> (base64)"), node, &labels))
+            Value::String(fill(&text.replace("|base64>>", ">> (base64)"), node, &labels))
         }
-        Json::Str(text) if text.contains("<<") => Json::Str(fill(text, node, &all())),
-        Json::Arr(_) => {
+        Value::String(text) if text.contains("<<") => Value::String(fill(text, node, &all())),
+        Value::Array(_) => {
             node.items().iter().map(|item| substitute(item, variables, expressions, variant)).collect()
         }
-        Json::Obj(_) if node.path == "expressions" => Json::Null,
-        Json::Obj(fields) => {
-            let field = |(name, old): (&String, &Json)| {
+        Value::Object(_) if node.path == "expressions" => Value::Null,
+        Value::Object(fields) => {
+            let field = |(name, old): (&String, &Value)| {
                 let new = substitute(&node.get(name), variables, expressions, variant);
                 if node.path.is_empty() && CONSTANT_FIELDS.contains(&name.as_str()) && new != *old {
                     node.get(name).report("cannot use a variable");
                 }
                 (fill(name, node, variables), new)
             };
-            Json::Obj(fields.iter().map(field).collect_tree())
+            let mut object = serde_json::Map::new();
+            object.extend(fields.iter().map(field));
+            Value::Object(object)
         }
         other => other.clone(),
     }

@@ -4,9 +4,9 @@
 //! following ones, may then use it. Only English prose is checked: code is what a program prints, and Korean and
 //! Japanese have no boundaries between a term and the words that contain it.
 
+use crate::diagnostics::{Diagnostics, Rules};
+use crate::expression::Text;
 use crate::format::{Lesson, StepSpec};
-use crate::markup::Text;
-use crate::reader::{Diagnostics, Rules};
 use apimachinery::json::Json;
 use protocol::lesson::Inline;
 use protocol::teach::Problem;
@@ -71,7 +71,7 @@ fn parts(lesson: &Lesson) -> Vec<(String, Vec<&Text>)> {
 }
 
 fn runs(texts: &[&Text]) -> Vec<Inline> {
-    texts.iter().flat_map(|text| text.en.line(&|_| String::new())).collect()
+    texts.iter().flat_map(|text| text.languages.en.line(&|_| String::new())).collect()
 }
 
 /// Removes the terms that these texts mark from `unknown`.

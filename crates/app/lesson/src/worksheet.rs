@@ -4,9 +4,9 @@
 //! solution, in the default variant.
 
 use crate::action::Kind;
+use crate::expression::Text;
 use crate::format::StepSpec;
 use crate::lesson_session::parse;
-use crate::markup::Text;
 use crate::player::Player;
 use crate::render::{about, describe, recap};
 use crate::target;
@@ -75,8 +75,11 @@ fn tasks(index: usize, step: &StepSpec, shown: Option<&page::Step>, lang: Lang, 
             None => (line(&predict.question), predict.options.iter().map(line).collect()),
         };
         blocks.push(Block::Text(question));
-        blocks
-            .extend((1..).zip(options).map(|(n, text)| Block::Option(n, text, is_key && n == predict.right)));
+        blocks.extend(
+            (1..)
+                .zip(options)
+                .map(|(n, text)| Block::Option(n, text, is_key && u32::from(n) == predict.right.0)),
+        );
     }
     for (n, action) in step.actions.iter().enumerate() {
         let text = shown.map(|shown| shown.actions[n].text.clone()).filter(|text| !text.is_empty());

@@ -77,7 +77,7 @@ fn present(text: String) -> Result<(), Failed> {
 fn correct_options_are_balanced() -> Result<(), Failed> {
     let parse = |file| lesson::Lesson::parse(&std::fs::read_to_string(file).expect("a lesson is text"));
     let steps = files().into_iter().flat_map(|file| parse(file).expect("a valid lesson").steps);
-    let correct: Vec<u16> = steps.filter_map(|step| Some(step.predict?.right)).collect();
+    let correct: Vec<u16> = steps.filter_map(|step| Some(step.predict?.right.0 as u16)).collect();
     for position in 1..=6 {
         let (n, all) = (correct.iter().filter(|right| **right == position).count(), correct.len());
         let balanced = n * 2 <= all && (position > 3 || n * 100 >= all * 15);

@@ -128,6 +128,16 @@ impl Session {
         self.terminals.last_command(term)
     }
 
+    /// Reports whether a command runs in a terminal.
+    pub fn is_busy(&self, term: TermId) -> bool {
+        self.terminals.is_busy(term)
+    }
+
+    /// Returns the number of lines that a terminal has received.
+    pub fn lines_entered(&self, term: TermId) -> u64 {
+        self.terminals.lines.get(&term).copied().unwrap_or(0)
+    }
+
     /// Returns the running command of each terminal that has one.
     pub fn running_commands(&self) -> Vec<Rc<sim::Command>> {
         self.terminals.running()

@@ -25,6 +25,8 @@ pub struct Terminals {
     incomplete: Rc<RefCell<IndexMap<TermId, bool>>>,
     /// See [`crate::Session::lines_since_command`].
     pub lines_since_command: Option<u32>,
+    /// The number of lines that each terminal has received.
+    pub lines: IndexMap<TermId, u64>,
     pub log: Rc<CommandLog>,
     /// The command that the user ran last, in any terminal or outside the simulation.
     pub newest: Rc<RefCell<Option<Rc<Command>>>>,
@@ -68,6 +70,7 @@ impl Terminals {
         let continues = self.is_busy(term) || self.incomplete.borrow().get(&term) == Some(&true);
         let begins = !continues && !line.trim().is_empty();
         self.lines_since_command = if begins { Some(1) } else { self.lines_since_command.map(|n| n + 1) };
+        *self.lines.entry(term).or_default() += 1;
         self.with_shell(term, |shell| shell.line(line));
     }
 

@@ -27,7 +27,7 @@ These record accepted behaviour. Update them only for an intended change, and re
 pub enum Part {
     /// web/js/generated: the TypeScript types of messages and result files
     Types,
-    /// static/lesson.schema.json, from the parser of exercises
+    /// static/lesson.schema.json, from the types of the format
     Schema,
     /// docs/reference/SCORECARD.md, from a replay of every recording
     Scorecard,
@@ -40,7 +40,7 @@ pub fn generate(parts: &[Part]) -> Result {
     for part in if parts.is_empty() { Part::value_variants() } else { parts } {
         let (files, tests) = match part {
             Part::Types => ("web/js/generated", ["--tests", "the_generated_typescript_is_current"]),
-            Part::Schema => ("static/lesson.schema.json", ["--test=all", "the_generated_schema_is_current"]),
+            Part::Schema => ("static/lesson.schema.json", ["--lib", "the_generated_schema_is_current"]),
             Part::Scorecard => ("docs/reference/SCORECARD.md", ["--test=scripts", "scorecard"]),
             Part::Answers => ("static/answers", ["--test=answers", "answers/"]),
         };

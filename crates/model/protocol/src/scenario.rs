@@ -11,6 +11,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::lesson::Translated;
 use crate::{Input, TermId};
 use trace::Phase;
 
@@ -115,17 +116,24 @@ pub struct ScenarioPosition {
     pub step: usize,
     /// The index of the move in that step.
     pub next: usize,
-    /// The virtual time at which that move began to wait, in nanoseconds.
+    /// How far that move has come.
+    pub progress: MoveProgress,
+}
+
+/// How far one move has been played.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MoveProgress {
+    /// The virtual time at which it began, in nanoseconds.
     pub since: Option<u64>,
-    /// If the move's line has been sent, the ID of the terminal's command before it, or 0.
-    pub sent_after: Option<u64>,
+    /// Set once its inputs have been sent, to the number of lines that its terminal has when they have all arrived.
+    pub sent: Option<u64>,
 }
 
 impl ScenarioPosition {
     /// Returns the start of a scenario. `server` names the API server that its commands go to.
     pub fn start(scenario: ScenarioId, terminal: TermId, server: &str) -> ScenarioPosition {
         let values = vec![("server".to_owned(), server.to_owned())];
-        ScenarioPosition { scenario, terminal, values, step: 0, next: 0, since: None, sent_after: None }
+        ScenarioPosition { scenario, terminal, values, step: 0, next: 0, progress: MoveProgress::default() }
     }
 }
 
@@ -170,12 +178,4 @@ pub enum State {
     Failed(String),
     /// A command of the user keeps its terminal busy.
     Displaced,
-}
-
-/// A plain text in the page's languages.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Translated {
-    pub en: String,
-    pub ko: String,
-    pub ja: String,
 }

@@ -1,7 +1,7 @@
 //! The example or Raft scenario that is playing. The engine decides its moves; see [`protocol::scenario`].
 
-use i18n::{Lang, Msg, T, msg, say};
-use protocol::scenario::{Caption, Example, RaftScenario, ScenarioId, ScenarioPosition, State, Translated};
+use i18n::{Msg, T, msg, say};
+use protocol::scenario::{Caption, Example, RaftScenario, ScenarioId, ScenarioPosition, State};
 
 /// Speeds of virtual time, in thousandths.
 const SLOW: u32 = 100;
@@ -85,7 +85,7 @@ impl Moment {
         let step = say!(t, msg::RAFT_STEP, all = self.caption.steps, n = self.position.step + 1);
         let text = match self.state {
             State::Finished => t.s(msg::RAFT_STEP_FINISHED).to_string(),
-            _ => format!("{step} {}", translate(t, &self.caption.note)),
+            _ => format!("{step} {}", self.caption.note.get(t.0)),
         };
         Some((t.s(title(scenario)).into(), text))
     }
@@ -97,14 +97,5 @@ pub fn title(scenario: RaftScenario) -> Msg {
         RaftScenario::MinorityLeader => msg::RAFT_SCENARIO_MINORITY,
         RaftScenario::LeaderCrash => msg::RAFT_SCENARIO_CRASH,
         RaftScenario::QuorumLoss => msg::RAFT_SCENARIO_QUORUM,
-    }
-}
-
-/// Returns a scenario's text in the page's language.
-pub fn translate(t: T, text: &Translated) -> &str {
-    match t.0 {
-        Lang::En => &text.en,
-        Lang::Ko => &text.ko,
-        Lang::Ja => &text.ja,
     }
 }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::components::glossary::Glossary;
 use crate::state::components::glossary::{next_term, part_class};
+use crate::state::learn::LearnPage;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 use i18n::lesson::Control;
@@ -49,6 +50,10 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
         Inline::Code(text) => html! { <code lang="en">{ words(text) }</code> },
         Inline::Command(text) => html! { <code lang="en" class="command own-line">{ words(text) }</code> },
         Inline::Value(text) => html! { <b class="filled">{ text }</b> },
+        Inline::Link { text, answer } => {
+            let open = ui.on(ViewAction::Learn(Some(LearnPage::Answer(answer.clone()))));
+            html! { <button type="button" class="link" onclick={open}>{ text }</button> }
+        }
         Inline::Term(text) if part_class(text).is_some() => {
             html! { <b class={part_class(text)}>{ text }</b> }
         }

@@ -19,7 +19,6 @@ use crate::state::learn::catalog::ILLUSTRATED;
 use crate::state::learn::course::NextLesson;
 use crate::state::learn::{Launch, LearnPage};
 use crate::state::page::CommandIntent;
-use crate::state::scenario::translate;
 use crate::state::view::ViewAction;
 use crate::state::views::bytes::{BytesAction, Subject};
 use crate::state::views::overview::example;
@@ -221,6 +220,6 @@ fn own_data(ui: &Ui) -> Html {
 fn status(PageProps { ui, view, .. }: &PageProps) -> Option<String> {
     let running = view.cluster.scenario.as_ref().filter(|playing| playing.example().is_some());
     let queued = view.launch.as_ref().filter(|launch| launch.is_on_start_screen());
-    let note = running.map(|playing| translate(ui.t, &playing.now.caption.note));
+    let note = running.map(|playing| playing.now.caption.note.get(ui.t.0).as_str());
     note.or(queued.map(|_| ui.t.s(msg::START_QUEUED))).map(String::from)
 }

@@ -1,25 +1,26 @@
-//! The lesson file format: one YAML document. See `docs/reference/LESSONS.md`.
+//! Reads an exercise, and checks the rules that its shape does not express. [`script`] declares the format.
+//!
+//! The order matters, because the digest seeds each learner's variant: the YAML is parsed, its digest is computed,
+//! `<<name>>` is substituted, and only then is it read into types.
 
 mod strict;
 
 use crate::action::{ActionSpec, Kind};
-use crate::advice::Advice;
+use crate::diagnostics::{Diagnostics, Node, Rules, to_value};
 use crate::evidence::Evidence;
-use crate::keep::Keep;
-use crate::markup::Text;
-use crate::moves::{self, Move};
-use crate::reader::{Diagnostics, Node, Rules};
+use crate::expression::{Advice, Expression, Keep, Move, Predict, Text, View};
+use crate::moves::check_all;
 use crate::variables::{self, Variable, Variant};
-use crate::view::{ViewSelection, view};
+use crate::view::view;
 use apimachinery::json;
 use apimachinery::json::Json;
-use cel::Program;
 use collect::CollectTree;
+use protocol::Config;
 use protocol::lesson::{self as page, Stop, Track};
 use protocol::teach::Problem;
-use protocol::{Config, Profile, Topology};
+use script::{Duration, Exercise, ExerciseStep, Recap, World};
 use sha2::{Digest, Sha256};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum size of a lesson file, in bytes.
 pub const MAX_FILE_SIZE: usize = 1 << 20;
@@ -50,13 +51,13 @@ pub struct Lesson {
     /// The commands that the learner has been taught, as a reminder.
     pub commands: Vec<String>,
     /// The last screen.
-    pub recap: Option<Recap>,
+    pub recap: Option<Recap<Expression>>,
     /// Estimated duration; 0 if unknown.
     pub minutes: u16,
     /// The initial cluster configuration.
     pub config: Config,
-    /// Initial files for the terminals, as (path, contents).
-    pub files: Vec<(String, String)>,
+    /// Initial files for the terminals, by their paths.
+    pub files: BTreeMap<String, String>,
     /// The moves that prepare the cluster, before the first step.
     pub setup: Vec<Move>,
     /// The steps, in order; at least one.
@@ -75,19 +76,6 @@ pub struct Lesson {
     pub variant: page::Variant,
 }
 
-/// What to remember of a lesson.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Recap {
-    /// One to three points, without placeholders.
-    pub points: Vec<Text>,
-    /// The commands for a real cluster.
-    pub commands: Vec<String>,
-    /// A question about an earlier lesson, without placeholders. It is not graded.
-    pub review: Option<Predict>,
-    /// The view to end on.
-    pub view: Option<ViewSelection>,
-}
-
 /// One step of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StepSpec {
@@ -96,13 +84,13 @@ pub struct StepSpec {
     /// The instructions.
     pub text: Text,
     /// The view to open when the step starts.
-    pub view: Option<ViewSelection>,
+    pub view: Option<View>,
     /// A breakpoint while the step is current.
     pub stop: Option<Stop>,
     /// A question that must be answered before the step can end.
     pub predict: Option<Predict>,
     /// Named expressions evaluated when the step starts. They cannot refer to each other.
-    pub remember: Vec<(String, Program)>,
+    pub remember: BTreeMap<String, Expression>,
     /// The `actions`, followed by the `goals`. Without any, the learner presses Continue.
     pub actions: Vec<ActionSpec>,
     /// The number of `actions`, which are met in order. The `goals` are met after them, in any order.
@@ -118,7 +106,7 @@ pub struct StepSpec {
     /// What to do after each likely slip.
     pub advice: Vec<Advice>,
     /// What the step's texts assert about the cluster when it ends. Only the checker looks at them.
-    pub claims: Vec<Program>,
+    pub claims: Vec<Expression>,
     /// Virtual time passes only when the learner acts.
     pub freeze: bool,
     /// The step is about a sequence, which the learner can play and replay.
@@ -129,25 +117,6 @@ pub struct StepSpec {
     pub after: Option<Text>,
     /// Increasingly specific hints.
     pub hints: Vec<Text>,
-}
-
-/// A multiple-choice question, answered before trying the task.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Predict {
-    pub question: Text,
-    /// Two to six options.
-    pub options: Vec<Text>,
-    /// The correct option, counted from 1.
-    pub right: u16,
-    /// The explanation, shown when the step is complete, whatever the answer.
-    pub why: Text,
-}
-
-impl Predict {
-    /// Returns the question, the options and the explanation.
-    pub(crate) fn texts(&self) -> impl Iterator<Item = &Text> {
-        [&self.question].into_iter().chain(&self.options).chain([&self.why])
-    }
 }
 
 /// Other moves for one step: an alternative solution or a wrong answer.
@@ -192,26 +161,8 @@ impl Lesson {
         let json = apimachinery::yaml::to_json_strict(text.as_bytes())
             .map_err(|e| single(e.line.unwrap_or(1), e.to_string()))?;
         let diagnostics = Diagnostics::new(text, rules);
-        let (root, digest) = (Node::root(&json, &diagnostics), digest(&json));
-        let mut variables = variables::parse(&root.get("variables"));
-        for variable in &mut variables {
-            variable.value =
-                variable.value_in(variant, root.get("id").json.as_str().unwrap_or_default(), &digest);
-        }
-        let json =
-            variables::substitute(&root, &variables, &variables::expressions(&root, &variables), variant);
-        let variant = if variables.is_empty() { page::Variant::Default } else { variant.into() };
-        let mut lesson = Lesson { digest, variables, variant, ..lesson(&Node::root(&json, &diagnostics)) };
-        for action in lesson.steps.iter_mut().flat_map(|step| &mut step.actions) {
-            if let (Kind::Run(run), false) = (&mut action.kind, lesson.variant == page::Variant::Default) {
-                run.vary(lesson.variables.iter().map(|variable| &variable.value));
-            }
-        }
-        if rules == Rules::Strict {
-            strict::check(&lesson, &root);
-        }
-        let list = diagnostics.into_list();
-        if list.is_empty() { Ok(lesson) } else { Err(list) }
+        let lesson = read(&json, variant, &diagnostics).filter(|_| !diagnostics.has_errors());
+        lesson.ok_or_else(|| diagnostics.into_list())
     }
 
     /// Reports whether any step is a challenge.
@@ -231,13 +182,13 @@ impl Lesson {
 
     /// Returns the variables and functions that the lesson's expressions use.
     pub fn names(&self) -> BTreeSet<String> {
-        self.steps.iter().flat_map(StepSpec::programs).flat_map(Program::names).collect_tree()
+        self.steps.iter().flat_map(StepSpec::programs).flat_map(|program| program.names()).collect_tree()
     }
 }
 
 impl StepSpec {
     /// Returns the expressions that are evaluated once, when the step starts.
-    pub(crate) fn early_programs(&self) -> impl Iterator<Item = &Program> {
+    pub(crate) fn early_programs(&self) -> impl Iterator<Item = &Expression> {
         let prediction = self.predict.iter().flat_map(|p| p.options.iter().chain([&p.question]));
         let texts =
             prediction.chain(&self.title).chain([&self.text]).chain(self.keep.iter().map(|keep| &keep.text));
@@ -245,19 +196,23 @@ impl StepSpec {
     }
 
     /// Returns the expressions that are evaluated until the step ends.
-    pub(crate) fn late_programs(&self) -> impl Iterator<Item = &Program> {
+    pub(crate) fn late_programs(&self) -> impl Iterator<Item = &Expression> {
         let goals = self.actions[self.ordered..].iter().flat_map(|goal| goal.text.iter().chain(&goal.now));
-        self.predict.iter().map(|p| &p.why).chain(&self.after).chain(goals).flat_map(Text::placeholders)
+        self.predict.iter().flat_map(|p| &p.why).chain(&self.after).chain(goals).flat_map(Text::placeholders)
     }
 
-    fn programs(&self) -> impl Iterator<Item = &Program> {
+    fn programs(&self) -> impl Iterator<Item = &Expression> {
         (self.early_programs().chain(self.late_programs()))
             .chain(self.hints.iter().flat_map(Text::placeholders))
-            .chain(self.remember.iter().map(|(_, program)| program))
+            .chain(self.remember.values())
             .chain(self.actions.iter().flat_map(ActionSpec::programs))
             .chain(self.evidence.iter().flat_map(Evidence::programs))
-            .chain(self.keep.iter().flat_map(Keep::programs))
-            .chain(self.advice.iter().flat_map(Advice::programs))
+            .chain(
+                self.keep
+                    .iter()
+                    .flat_map(|keep| keep.lost.iter().flat_map(Text::placeholders).chain([&keep.cel])),
+            )
+            .chain(self.advice.iter().flat_map(|advice| advice.text.placeholders().chain([&advice.when])))
             .chain(&self.claims)
     }
 
@@ -314,286 +269,185 @@ fn digest(lesson: &Json) -> String {
     Sha256::digest(graded.to_text()).iter().map(|b| format!("{b:02x}")).collect()
 }
 
-fn lesson(node: &Node) -> Lesson {
-    const FIELDS: [&str; 24] = [
-        "format",
-        "id",
-        "title",
-        "track",
-        "essential",
-        "builds_on",
-        "minutes",
-        "question",
-        "challenge",
-        "deadline",
-        "follows",
-        "commands",
-        "recap",
-        "variables",
-        "expressions",
-        "world",
-        "files",
-        "setup",
-        "steps",
+fn read(json: &Json, variant: Variant, diagnostics: &Diagnostics) -> Option<Lesson> {
+    let (document, digest) = (to_value(json), digest(json));
+    let root = Node::root(&document, diagnostics);
+    for step in root.get("steps").items().iter().filter(|step| !step.get("type").is_missing()) {
+        step.get("type").report("has been replaced; write `actions: [{run: COMMAND}]`");
+    }
+    let mut variables = variables::parse(&root.get("variables"));
+    for variable in &mut variables {
+        variable.value = variable.value_in(variant, json.str_at("id"), &digest);
+    }
+    let document =
+        variables::substitute(&root, &variables, &variables::expressions(&root, &variables), variant);
+    let root = Node::root(&document, diagnostics);
+    let variant = if variables.is_empty() { page::Variant::Default } else { variant.into() };
+    let mut lesson = Lesson { digest, variables, variant, ..lesson(root.read()?, &root) };
+    for action in lesson.steps.iter_mut().flat_map(|step| &mut step.actions) {
+        if let (Kind::Run(run), false) = (&mut action.kind, lesson.variant == page::Variant::Default) {
+            run.vary(lesson.variables.iter().map(|variable| &variable.value));
+        }
+    }
+    if diagnostics.is_strict() {
+        strict::check(&lesson, &root);
+    }
+    Some(lesson)
+}
+
+fn lesson(file: Exercise<Expression>, node: &Node) -> Lesson {
+    let is_kebab_case = file.id.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-');
+    node.require(is_kebab_case, "id", "must be kebab-case");
+    node.require(!file.steps.is_empty(), "steps", "is missing");
+    node.require(
+        file.solution.len() <= file.steps.len(),
         "solution",
-        "hide_solutions",
-        "also",
-        "refused",
-        "note",
-    ];
-    node.allow_fields(&FIELDS);
-    node.get("format").number(1, 1, None);
-    let id = node.get("id").required_string();
-    if !id.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-') {
-        node.get("id").report("must be kebab-case");
-    }
-    let mut steps: Vec<StepSpec> = node.get("steps").items().iter().map(step).collect();
-    if steps.is_empty() {
-        node.get("steps").report("is missing");
-    }
-    let moves = |node: &Node| node.items().iter().filter_map(Move::parse).collect::<Vec<Move>>();
-    let is_challenge = node.get("challenge").boolean(false);
-    steps.iter_mut().for_each(|step| step.is_challenge |= is_challenge);
-    let solution: Vec<Vec<Move>> = node.get("solution").items().iter().map(moves).collect();
-    for (step, moves) in steps.iter_mut().zip(&solution).filter(|(step, _)| step.solution.is_empty()) {
+        "must have one list of moves for each step",
+    );
+    let mut steps = node.get("steps").convert(file.steps, step);
+    steps.iter_mut().for_each(|step| step.is_challenge |= file.challenge);
+    let solution = node.get("solution").convert(file.solution, |moves, node| Some(check_all(moves, node)));
+    for (step, moves) in steps.iter_mut().zip(solution).filter(|(step, _)| step.solution.is_empty()) {
         let does_action =
             |script: &Move| step.actions[..step.ordered].iter().any(|action| action.is_done_by(script));
         let is_early =
-            |script: &Move| step.ordered == 0 || matches!(script, Move::Choose(_)) || does_action(script);
-        (step.solution_is_whole, step.solution) = (moves.iter().any(is_early), moves.clone());
+            |script: &Move| step.ordered == 0 || matches!(script, Move::Answer { .. }) || does_action(script);
+        (step.solution_is_whole, step.solution) = (moves.iter().any(is_early), moves);
     }
-    let branch = |node: &Node, is_wrong: bool| {
-        node.allow_fields(if is_wrong { &["step", "goal", "keep", "moves"] } else { &["step", "moves"] });
-        let only = (steps.len() == 1).then_some(1);
-        let step = node.get("step").number(1, steps.len().max(1) as u64, only) as usize - 1;
-        let (actions, keep) = steps.get(step).map_or((1, 1), |step| (step.actions.len(), step.keep.len()));
-        let index = |field, count: usize, default| {
-            node.get(field).number(1, count.max(1) as u64, default) as usize - 1
-        };
-        let obstacle = match node.get("keep").is_missing() {
-            true => Obstacle::Goal(index("goal", actions, (!is_wrong).then_some(1))),
-            false => Obstacle::Keep(index("keep", keep, None)),
-        };
-        Branch { step, moves: moves(&node.get("moves")), obstacle }
-    };
-    let alternatives = node.get("also").items().iter().map(|node| branch(node, false)).collect();
-    let refused = node.get("refused").items().iter().map(|node| branch(node, true)).collect();
-    if solution.len() > steps.len() {
-        node.get("solution").report("must have one list of moves for each step");
-    }
-    let setup = moves(&node.get("setup"));
-    if setup.iter().any(|m| matches!(m, Move::Choose(_) | Move::Continue | Move::Enter { .. })) {
-        node.get("setup").report("cannot answer a question or continue: no step has started");
-    }
-    let track = node.get("track").required_if_strict().one_of(&Track::ALL.map(Track::id));
-    let follows = Some(node.get("follows").string()).filter(|id| !id.is_empty());
-    let deadline = deadline(&node.get("deadline"));
-    for (field, is_set) in [("follows", follows.is_some()), ("deadline", deadline.is_some())] {
-        if is_set && !is_challenge {
-            node.get(field).report("requires `challenge: true`");
-        }
+    let needs_step = |m: &Move| matches!(m, Move::Answer { .. } | Move::Continue | Move::Enter { .. });
+    let message = "cannot answer a question or continue: no step has started";
+    node.require(!file.setup.iter().any(needs_step), "setup", message);
+    let seconds = |time: &String| Some((Duration::parse(time)?.0 / 1_000_000_000) as u32).filter(|n| *n > 0);
+    let deadline = file.deadline.as_ref().map(seconds);
+    node.require(deadline != Some(None), "deadline", "must be a time such as 90s or 3m, from 1s to 1h");
+    for field in ["follows", "deadline"] {
+        node.require(file.challenge || node.get(field).is_missing(), field, "requires `challenge: true`");
     }
     Lesson {
-        id,
-        is_essential: node.get("essential").boolean(false),
-        builds_on: node.get("builds_on").items().iter().map(Node::required_string).collect(),
-        is_challenge,
-        deadline,
-        follows,
-        commands: commands(&node.get("commands")),
-        recap: recap(&node.get("recap")),
-        track: Track::ALL.into_iter().find(|t| t.id() == track),
-        setup,
-        title: node.get("title").required_text(),
-        question: node.get("question").text().unwrap_or_default(),
-        minutes: node.get("minutes").required_if_strict().number(1, 240, Some(0)) as u16,
-        config: config(&node.get("world")),
-        files: files(&node.get("files")),
+        id: file.id,
+        is_essential: file.essential,
+        builds_on: file.builds_on,
+        is_challenge: file.challenge,
+        deadline: deadline.flatten(),
+        follows: file.follows,
+        commands: trimmed(file.commands),
+        recap: file.recap.map(|written| recap(written, &node.get("recap"))),
+        track: file.track.map(|track| track.0),
+        setup: check_all(file.setup, &node.get("setup")),
+        title: file.title,
+        question: file.question.unwrap_or_default(),
+        minutes: file.minutes.map_or(0, |minutes| minutes.0 as u16),
+        config: config(file.world, &file.files, node),
+        files: file.files,
+        hides_solutions: file.hide_solutions,
+        alternatives: node
+            .get("also")
+            .convert(file.also, |written, node| branch(written, &steps, false, node)),
+        refused: node
+            .get("refused")
+            .convert(file.refused, |written, node| branch(written, &steps, true, node)),
         steps,
-        hides_solutions: node.get("hide_solutions").boolean(false),
-        alternatives,
-        refused,
         digest: String::new(),
         variables: Vec::new(),
         variant: page::Variant::Default,
     }
 }
 
-/// Reads an optional `deadline`, in whole seconds.
-fn deadline(node: &Node) -> Option<u32> {
-    if node.is_missing() {
-        return None;
-    }
-    let seconds =
-        moves::duration(&node.string()).map(|nanos| (nanos / 1_000_000_000) as u32).filter(|n| *n > 0);
-    if seconds.is_none() {
-        node.report("must be a time such as 90s or 3m, from 1s to 1h");
-    }
-    seconds
+/// Returns the index of what a field counts from 1, of which there are `count`.
+fn index(number: Option<u32>, count: usize, node: &Node) -> usize {
+    let index = number.map(|number| number as usize - 1).filter(|index| *index < count.max(1));
+    node.require(index.is_some(), "", &format!("must be a number from 1 to {}", count.max(1)));
+    index.unwrap_or(0)
 }
 
-fn commands(node: &Node) -> Vec<String> {
-    node.items().iter().map(|line| line.required_string().trim_end().to_owned()).collect()
-}
-
-fn recap(node: &Node) -> Option<Recap> {
-    if node.is_missing() {
-        return None;
+fn branch(
+    branch: script::Branch<Expression>,
+    steps: &[StepSpec],
+    is_wrong: bool,
+    node: &Node,
+) -> Option<Branch> {
+    if !is_wrong {
+        node.allow_fields(&["step", "moves"]);
     }
-    node.allow_fields(&["points", "commands", "review", "stage"]);
-    let points: Vec<Text> = node.get("points").items().iter().map(Node::required_text).collect();
-    if !(1..=3).contains(&points.len()) {
-        node.get("points").report("must be 1 to 3");
-    }
-    let review = predict(&node.get("review"));
-    let asked: Vec<&Text> = review.iter().flat_map(Predict::texts).collect();
-    for (field, texts) in [("points", points.iter().collect()), ("review", asked)] {
-        if texts.into_iter().flat_map(Text::placeholders).next().is_some() {
-            node.get(field).report("cannot have placeholders: a recap is about every cluster");
-        }
-    }
-    Some(Recap { points, commands: commands(&node.get("commands")), review, view: view(&node.get("stage")) })
-}
-
-/// Reads optional `files`, as (path, contents).
-pub(crate) fn files(node: &Node) -> Vec<(String, String)> {
-    let file = |path: &String| {
-        let text = node.json.get(path).and_then(|t| t.as_str());
-        if text.is_none() || !(path.starts_with('/') || path.starts_with("~/")) {
-            node.report(format!("{path}: must be a path from / or ~/ with the file's text"));
-        }
-        (path.clone(), text.unwrap_or_default().to_owned())
+    let step =
+        index(branch.step.map(|n| n.0).or((steps.len() == 1).then_some(1)), steps.len(), &node.get("step"));
+    let (StepSpec { actions, keep, .. }, goal) = (steps.get(step)?, branch.goal.map(|n| n.0));
+    let obstacle = match branch.keep {
+        None => Obstacle::Goal(index(goal.or((!is_wrong).then_some(1)), actions.len(), &node.get("goal"))),
+        Some(number) => Obstacle::Keep(index(Some(number.0), keep.len(), &node.get("keep"))),
     };
-    node.json.as_obj().iter().flat_map(|files| files.keys()).map(file).collect()
+    Some(Branch { step, moves: check_all(branch.moves, &node.get("moves")), obstacle })
 }
 
-/// Reads an optional `world`.
-pub(crate) fn config(node: &Node) -> Config {
-    let default = Config::default();
-    if node.is_missing() {
-        return default;
+fn trimmed(commands: Vec<String>) -> Vec<String> {
+    commands.iter().map(|line| line.trim_end().to_owned()).collect()
+}
+
+fn recap(recap: Recap<Expression>, node: &Node) -> Recap<Expression> {
+    node.require((1..=3).contains(&recap.points.len()), "points", "must be 1 to 3");
+    check_question(&recap.review, &node.get("review"));
+    let asked: Vec<&Text> = recap.review.iter().flat_map(Predict::texts).collect();
+    for (field, texts) in [("points", recap.points.iter().collect()), ("review", asked)] {
+        let is_constant = texts.into_iter().flat_map(Text::placeholders).next().is_none();
+        node.require(is_constant, field, "cannot have placeholders: a recap is about every cluster");
     }
-    node.allow_fields(&[
-        "seed",
-        "members",
-        "apiservers",
-        "profile",
-        "topology",
-        "leader_elect",
-        "samples",
-        "nodes",
-        "controllers",
-        "kube",
-        "encryption",
-        "apiserver_flags",
-        "etcd_flags",
-    ]);
-    let mut config = Config {
-        seed: node.get("seed").number(0, i64::MAX as u64, Some(default.seed)),
-        members: node.get("members").number(1, protocol::MAX_MEMBERS.into(), Some(default.members.into()))
-            as u8,
-        apiservers: node.get("apiservers").number(1, protocol::MAX_APISERVERS.into(), Some(1)) as u8,
-        profile: Profile::from_name(&node.get("profile").one_of(&Profile::NAMES)).unwrap_or_default(),
-        topology: Topology::from_name(&node.get("topology").one_of(&Topology::NAMES)),
-        nodes: node.get("nodes").number(0, 10, Some(u64::from(default.nodes))) as u16,
-        controllers: node.get("controllers").boolean(default.controllers),
-        kube: node.get("kube").boolean(default.kube),
-        encryption: (!node.get("encryption").is_missing()).then(|| node.get("encryption").string()),
-        apiserver_flags: node.get("apiserver_flags").string(),
-        etcd_flags: node.get("etcd_flags").string(),
-        leader_elect: node.get("leader_elect").boolean(false),
-        samples: node.get("samples").boolean(false),
-        ..default
-    };
+    Recap { commands: trimmed(recap.commands), stage: view(recap.stage, &node.get("stage")), ..recap }
+}
+
+/// Checks the `world` and the `files` of an exercise or a script, and returns its configuration.
+pub(crate) fn config(world: World, files: &BTreeMap<String, String>, node: &Node) -> Config {
+    for path in files.keys().filter(|path| !path.starts_with('/') && !path.starts_with("~/")) {
+        node.get("files").report(format!("{path}: must be a path from / or ~/ with the file's text"));
+    }
+    let mut config = Config::from(world);
     // A file does not say which releases it was written for.
     session::upgrade::flags(&mut config);
-    if config.leader_elect && !config.can_elect_leaders() {
-        node.get("leader_elect").report("needs the kubeadm profile, Kubernetes and its controllers");
-    }
+    let message = "needs the kubeadm profile, Kubernetes and its controllers";
+    node.get("world").require(!config.leader_elect || config.can_elect_leaders(), "leader_elect", message);
     config
 }
 
-fn step(node: &Node) -> StepSpec {
-    if !node.get("type").is_missing() {
-        node.get("type").report("has been replaced; write `actions: [{run: COMMAND}]`");
-        return StepSpec::default();
-    }
-    node.allow_fields(&[
-        "title",
-        "text",
-        "stage",
-        "stop",
-        "freeze",
-        "remember",
-        "predict",
-        "actions",
-        "goals",
-        "evidence",
-        "after",
-        "hints",
-        "keep",
-        "advice",
-        "claims",
-        "sequence",
-        "challenge",
-        "solution",
-    ]);
-    let mut actions: Vec<ActionSpec> =
-        node.get("actions").items().iter().filter_map(ActionSpec::parse).collect();
-    let ordered = actions.len();
-    actions.extend(node.get("goals").items().iter().filter_map(ActionSpec::parse_goal));
-    let solution: Vec<Move> = node.get("solution").items().iter().filter_map(Move::parse).collect();
+fn step(step: ExerciseStep<Expression>, node: &Node) -> Option<StepSpec> {
     // A recorded command says enough by itself.
-    let needs_text = ordered == 0 || node.is_strict() || !node.get("text").is_missing();
-    StepSpec {
-        title: node.get("title").required_if_strict().text(),
-        text: if needs_text { node.get("text").required_text() } else { Text::default() },
-        is_challenge: node.get("challenge").boolean(false),
-        solution_is_whole: ordered == 0 && !solution.is_empty(),
-        solution,
-        evidence: Evidence::parse(&node.get("evidence")),
-        view: view(&node.get("stage")),
-        stop: stop(&node.get("stop")),
-        freeze: node.get("freeze").boolean(false),
-        sequence: node.get("sequence").boolean(false),
-        keep: node.get("keep").items().iter().filter_map(Keep::parse).collect(),
-        advice: node.get("advice").items().iter().filter_map(Advice::parse).collect(),
-        claims: node.get("claims").items().iter().filter_map(Node::program).collect(),
-        predict: predict(&node.get("predict")),
-        remember: node.get("remember").programs(),
+    if step.actions.is_empty() {
+        node.require_fields(&["text"]);
+    }
+    check_question(&step.predict, &node.get("predict"));
+    let mut actions = node.get("actions").convert(step.actions, ActionSpec::new);
+    let ordered = actions.len();
+    actions.extend(node.get("goals").convert(step.goals, ActionSpec::of_goal));
+    let stop = step.stop.and_then(|script::Stop { stage, verb, resource }| {
+        if !verb.is_empty() {
+            node.get("stop").get("verb").require_one_of(&verb, &script::Stop::VERBS);
+        }
+        Some(Stop { stage: stage?.0, verb, resource })
+    });
+    Some(StepSpec {
+        title: step.title,
+        text: step.text.unwrap_or_default(),
+        is_challenge: step.challenge,
+        solution_is_whole: ordered == 0 && !step.solution.is_empty(),
+        solution: check_all(step.solution, &node.get("solution")),
+        evidence: step.evidence.map(|evidence| Evidence::new(evidence, &node.get("evidence"))),
+        view: view(step.stage, &node.get("stage")),
+        stop,
+        freeze: step.freeze,
+        sequence: step.sequence,
+        keep: step.keep,
+        advice: step.advice,
+        claims: step.claims,
+        predict: step.predict,
+        remember: step.remember,
         actions,
         ordered,
-        after: node.get("after").text(),
-        hints: node.get("hints").items().iter().map(Node::required_text).collect(),
-    }
-}
-
-fn stop(node: &Node) -> Option<Stop> {
-    if node.is_missing() {
-        return None;
-    }
-    node.allow_fields(&["stage", "verb", "resource"]);
-
-    Some(Stop {
-        verb: node.get("verb").one_of(&["GET", "POST", "PUT", "PATCH", "DELETE"]),
-        resource: node.get("resource").string(),
-        stage: node.get("stage").stage()?,
+        after: step.after,
+        hints: step.hints,
     })
 }
 
-fn predict(node: &Node) -> Option<Predict> {
-    if node.is_missing() {
-        return None;
+fn check_question(question: &Option<Predict>, node: &Node) {
+    if let Some(Predict { options, right, .. }) = question {
+        node.require((2..=6).contains(&options.len()), "options", "must be 2 to 6");
+        index(Some(right.0), options.len(), &node.get("right"));
     }
-    node.allow_fields(&["question", "options", "right", "why"]);
-    let options: Vec<Text> = node.get("options").items().iter().map(Node::required_text).collect();
-    if !(2..=6).contains(&options.len()) {
-        node.get("options").report("must be 2 to 6");
-    }
-    Some(Predict {
-        question: node.get("question").required_text(),
-        right: node.get("right").number(1, options.len().max(1) as u64, None) as u16,
-        options,
-        why: node.get("why").required_if_strict().text().unwrap_or_default(),
-    })
 }

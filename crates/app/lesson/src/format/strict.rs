@@ -1,21 +1,18 @@
-//! The rules for the structure of a built-in lesson or challenge. Those for single fields are where they are read.
+//! The further rules for a built-in lesson or challenge.
 
 use super::{Lesson, StepSpec};
 use crate::action::{ActionSpec, Kind};
-use crate::moves::Move;
-use crate::reader::Node;
-use protocol::lesson::Track;
+use crate::diagnostics::Node;
+use crate::expression::{Move, Predict, Text, UNKNOWN};
+use protocol::lesson::{Inline, Track};
 
 /// The most steps of the tour or of an essential lesson.
 const ESSENTIAL_STEPS: usize = 4;
 
 /// Reports what a built-in lesson or challenge must not lack or have. `root` is its document.
 pub fn check(lesson: &Lesson, root: &Node) {
-    let require = |holds: bool, field: &str, message: &str| {
-        if !holds {
-            root.get(field).report(message);
-        }
-    };
+    let require = |holds, field, message| root.require(holds, field, message);
+    check_wording(lesson, root);
     require(lesson.follows.is_some() || !root.get("question").is_missing(), "question", "is missing");
     let has_recap = lesson.recap.as_ref().is_some_and(|recap| !recap.commands.is_empty());
     if lesson.is_challenge || lesson.track == Some(Track::Tour) {
@@ -48,6 +45,43 @@ pub fn check(lesson: &Lesson, root: &Node) {
     for (index, (step, node)) in lesson.steps.iter().zip(root.get("steps").items()).enumerate() {
         check_step(step, &node);
         check_taps(lesson, index, &node);
+    }
+}
+
+/// Checks that a lesson has every optional text and hint, in every language.
+fn check_wording(lesson: &Lesson, root: &Node) {
+    let require_languages = |node: &Node, texts: &mut dyn Iterator<Item = &Text>| {
+        for text in texts.filter(|text| !text.is_translated && **text != Text::default()) {
+            let line = text.languages.en.line(&|_| UNKNOWN.to_owned());
+            node.report(format!(
+                "needs en, ko and ja for {:?}",
+                line.iter().map(Inline::text).collect::<String>()
+            ));
+        }
+    };
+    let require_why =
+        |question: Node| question.require_fields(if question.is_missing() { &[] } else { &["why"] });
+    root.require_fields(&["track", "minutes"]);
+    require_why(root.get("recap").get("review"));
+    let recap = lesson.recap.iter().flat_map(|r| r.review.iter().flat_map(Predict::texts).chain(&r.points));
+    require_languages(root, &mut recap.chain([&lesson.title, &lesson.question]));
+    for (step, node) in lesson.steps.iter().zip(root.get("steps").items()) {
+        node.require_fields(&["title", "text"]);
+        require_why(node.get("predict"));
+        require_languages(&node, &mut step.texts());
+        node.get("keep").items().iter().for_each(|keep| keep.require_fields(&["lost"]));
+        let nodes = [node.get("actions").items(), node.get("goals").items()].concat();
+        for (index, (action, node)) in step.actions.iter().zip(nodes).enumerate() {
+            let is_open =
+                matches!(action.kind, Kind::Find(_) | Kind::Goal(_) | Kind::Enter) && index < step.ordered;
+            node.require(!is_open || !action.hints.is_empty(), "hints", "is missing");
+            node.require_fields(match action.kind {
+                Kind::Find(_) => &["wrong"],
+                Kind::Goal(_) if is_open => &["solution"],
+                Kind::Goal(_) => &["now"],
+                _ => &[],
+            });
+        }
     }
 }
 

@@ -5,9 +5,9 @@ use super::writer::{Writer, presses};
 use crate::action::Kind;
 use crate::attempt::Attempt;
 use crate::evidence::view_of;
+use crate::expression::Move;
 use crate::format::StepSpec;
 use crate::lesson_session::LessonSession;
-use crate::moves::Move;
 use crate::player::{Player, position};
 use crate::progress::{self, has_failed, is_command_of};
 use crate::render::{about, recap};
@@ -152,7 +152,7 @@ impl Teacher {
     /// Plays a press of the step's solution. After the last, the goals get time to be met.
     fn do_moves(&mut self, step: &StepSpec, press: &[Move], is_last: bool) {
         if let [Move::Enter { goal, .. }, waits @ ..] = press {
-            self.enter_value(step, *goal);
+            self.enter_value(step, goal.map(|goal| goal.0 as u16));
             return waits.iter().for_each(|wait| _ = self.writer.player.play(wait));
         }
         let index = self.index;

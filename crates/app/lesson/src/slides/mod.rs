@@ -19,7 +19,7 @@ pub fn deck(script: &Script, lang: Lang) -> Result<Deck, Refusal> {
     match script {
         Script::Exercise(text) => exercise::deck(text, lang),
         Script::Answer { question, summary, scenario } => {
-            scenarios::of_answer(question, summary, scenario).map_err(Refusal::Invalid)
+            scenarios::of_answer(question, summary, scenario, lang).map_err(Refusal::Invalid)
         }
         Script::Scenario { id, title, text } => {
             scenarios::of_live(*id, title, text, lang).map_err(Refusal::Invalid)

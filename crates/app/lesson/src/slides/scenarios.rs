@@ -2,15 +2,15 @@
 
 use super::writer::{Writer, presses};
 use crate::lesson_session::LessonSession;
-use crate::live_scenario::begin_step;
-use crate::markup::prose;
+use crate::live_scenario::{self, begin_step};
 use crate::player::{BACKEND_PAUSE, Player};
 use crate::scenario::Scenario;
 use protocol::host::Boot;
-use protocol::lesson::{Evidence, Lang, Selection, ViewSelection};
+use protocol::lesson::{Evidence, Lang, Line, Selection, ViewSelection};
 use protocol::scenario::{Example, ScenarioId, ScenarioPosition};
 use protocol::slides::{Caption, Deck};
 use protocol::{Config, ViewKind};
+use script::Markup;
 
 /// How long the controllers get to respond to an example, in virtual nanoseconds.
 const SETTLING: u64 = 5_000_000_000;
@@ -19,12 +19,16 @@ fn view(kind: ViewKind) -> ViewSelection {
     ViewSelection { view: Some(kind), ..ViewSelection::default() }
 }
 
-fn text(note: &str) -> Result<Caption, String> {
-    Ok(Caption { text: vec![prose(note)?], ..Caption::default() })
+fn prose(text: &str) -> Result<Line, String> {
+    Ok(Markup::parse(text)?.literal().concat())
+}
+
+fn text(note: &Markup) -> Caption {
+    Caption { text: note.literal(), ..Caption::default() }
 }
 
 /// Presents the scenario of an answer, with the same timing as the output that the answer prints.
-pub fn of_answer(question: &str, summary: &str, scenario: &str) -> Result<Deck, String> {
+pub fn of_answer(question: &str, summary: &str, scenario: &str, lang: Lang) -> Result<Deck, String> {
     let (question, scenario) = (prose(question)?, Scenario::parse(scenario)?);
     let evidence = scenario.play()?.evidence;
     let mut writer = Writer::new(Player::set_up(
@@ -35,19 +39,23 @@ pub fn of_answer(question: &str, summary: &str, scenario: &str) -> Result<Deck, 
     writer.open(&view(evidence.view.view.filter(|kind| *kind == ViewKind::Raft).unwrap_or_default()));
     writer.say(Caption { lead: question.clone(), ..Caption::default() });
     for (index, step) in scenario.steps.iter().enumerate() {
-        if !step.note.is_empty() {
+        if let Some(note) = &step.note {
             writer.begin_step(index);
-            writer.say(text(&step.note)?);
+            writer.say(text(note.get(lang)));
         }
         writer.next.step = index as u16;
         let mut all = presses(&step.moves).into_iter();
         while let Some(press) = all.next() {
-            writer.play(&press, |player| _ = all.len() == 0 && player.wait(BACKEND_PAUSE, |_| false));
+            writer.play(&press, |player| {
+                if all.len() == 0 {
+                    player.wait(BACKEND_PAUSE, |_| false);
+                }
+            });
             writer.push();
         }
     }
     writer.point_at(&evidence);
-    writer.say(Caption { lead: question.clone(), ..text(summary)? });
+    writer.say(Caption { lead: question.clone(), ..text(&Markup::parse(summary)?) });
     writer.finish(
         &Boot { config: scenario.config.clone(), ..Boot::default() },
         question,
@@ -80,24 +88,25 @@ fn follow_request(writer: &mut Writer, example: Example) {
 pub fn of_live(id: ScenarioId, title: &str, description: &str, lang: Lang) -> Result<Deck, String> {
     let mut writer = Writer::new(Player::with(LessonSession::without_attempt(Config::default())?, 0));
     let server = writer.player.engine.session().probe().cluster(None).apiservers.remove(0).process.name;
-    let (mut at, mut steps) = (ScenarioPosition::start(id, 1, &server), 1);
+    let (mut at, steps) = (ScenarioPosition::start(id, 1, &server), live_scenario::steps(id).len());
     let is_example = matches!(id, ScenarioId::Example(_));
     writer.open(&view(if is_example { ViewKind::Overview } else { ViewKind::Raft }));
-    writer.say(Caption { lead: prose(title)?, ..text(description)? });
+    writer.say(Caption { lead: prose(title)?, ..text(&Markup::parse(description)?) });
     while at.step < steps {
         let step = begin_step(&mut at, writer.player.engine.session())?;
         // The notes of an example only say what the start screen is waiting for.
-        if !is_example {
-            let note = &step.caption.note;
+        if let Some(note) = step.note.as_ref().filter(|_| !is_example) {
             writer.begin_step(at.step);
-            writer.say(text([&note.en, &note.ko, &note.ja][lang as usize])?);
+            writer.say(text(note.get(lang)));
         }
-        (at.step, steps) = (at.step + 1, step.caption.steps);
+        at.step += 1;
         let mut all = presses(&step.moves).into_iter();
         while let Some(press) = all.next() {
             let is_last = is_example && at.step == steps && all.len() == 0;
             writer.play(&press, |player| {
-                _ = is_last && player.settle(|engine| !engine.session().command_log().is_running(1));
+                if is_last {
+                    player.settle(|engine| !engine.session().is_busy(1));
+                }
                 player.wait(if is_example { BACKEND_PAUSE } else { 0 }, |_| false);
             });
             let only_prepares = is_example && writer.next.inputs.is_empty() && writer.next.failure.is_none();

@@ -1,7 +1,7 @@
 //! Collects slides while a player works through a script.
 
 use super::snippet;
-use crate::moves::Move;
+use crate::expression::Move;
 use crate::player::Player;
 use protocol::Input;
 use protocol::host::Boot;
@@ -17,12 +17,10 @@ const MAX_DURATION: u64 = 3000;
 
 /// Divides moves into presses: a command or a control, and the waits after it.
 pub fn presses(moves: &[Move]) -> Vec<Vec<Move>> {
-    let is_shown = |script: &&Move| !matches!(script, Move::Choose(_) | Move::Continue | Move::Pause(_));
+    let is_shown =
+        |script: &&Move| !matches!(script, Move::Answer { .. } | Move::Continue | Move::Pause { .. });
     let moves: Vec<Move> = moves.iter().filter(is_shown).cloned().collect();
-    moves
-        .chunk_by(|_, next| matches!(next, Move::Sleep(_) | Move::Wait { .. }))
-        .map(<[Move]>::to_vec)
-        .collect()
+    moves.chunk_by(|_, next| next.is_wait()).map(<[Move]>::to_vec).collect()
 }
 
 pub struct Writer {
@@ -107,7 +105,7 @@ impl Writer {
     /// those that the work plays.
     pub fn run(&mut self, moves: &[Move], work: impl FnOnce(&mut Player) -> Result<(), String>) {
         let edit = |script: &Move| match script {
-            Move::File { path, text } => {
+            Move::File { file: path, text } => {
                 Some(snippet::edit(path, &self.file(path).unwrap_or_default(), text))
             }
             _ => None,

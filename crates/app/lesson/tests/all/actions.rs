@@ -1,12 +1,13 @@
 //! Ordered actions: what meets them, what the learner is told otherwise, and what the checker demands of them.
 
+use crate::scripted;
 use lesson::check::check;
 use lesson::grade::grade;
 use lesson::{Lesson, Move, Player, Rules};
 use protocol::lesson::{
     ActionKind, ActionStatus, EvidenceMark, Inline, Lang, LessonAction, Line, Miss, Selection, Step,
 };
-use protocol::{Command, Fault, Input, Mode, Run, ViewKind};
+use protocol::{Command, Input, Mode, Run, ViewKind};
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -20,7 +21,7 @@ pub fn start(fields: &str) -> Player {
 }
 
 pub fn run(player: &mut Player, line: &str) {
-    player.play(&Move::Line { terminal: 1, line: line.into(), wait: true }).unwrap();
+    player.play(&Move::line(1, line, true)).unwrap();
 }
 
 pub fn shown(player: &Player) -> Step {
@@ -68,7 +69,7 @@ fn a_command_has_its_placeholders_filled_when_its_turn_comes() {
 #[test]
 fn a_control_is_met_by_the_same_change_made_in_any_way() {
     let mut player = start("actions: [{control: {fault: isolate, member: m2}}]");
-    let cut = |from: &str, to: &str| Move::Fault(Fault::Cut { from: from.into(), to: to.into(), both: true });
+    let cut = |from: &str, to: &str| scripted(&format!("{{fault: cut, from: {from}, to: {to}, both: true}}"));
     player.play(&cut("m1", "m2")).unwrap();
     assert_eq!(current(&player), Some((0, None)));
     player.play(&cut("m2", "m3")).unwrap();
@@ -333,7 +334,7 @@ fn the_checker_waits_for_a_target_that_appears_after_the_command() {
 fn a_frozen_sequence_waits_for_play_and_can_be_replayed() {
     let mut player = start("freeze: true, sequence: true, actions: [{wait: 'members[0].term > 9', text: C}]");
     let is_frozen = |player: &Player| player.engine.attempt().unwrap().is_frozen(player.engine.session());
-    player.play(&Move::Sleep(2 * SECOND)).unwrap();
+    player.play(&scripted("sleep: 2s")).unwrap();
     assert_eq!((is_frozen(&player), &shown(&player).actions[0].kind), (true, &ActionKind::Play));
     player.engine.handle(Command::Input(Input::Lesson(LessonAction::Play { step: 1 })));
     assert_eq!((is_frozen(&player), &shown(&player).actions[0].kind), (false, &ActionKind::Wait));
@@ -350,9 +351,9 @@ fn a_frozen_sequence_waits_for_play_and_can_be_replayed() {
 #[test]
 fn a_command_that_blocks_the_terminal_is_named() {
     let mut player = start("actions: [{goal: revision > 1, text: C}]");
-    player.play(&Move::Line { terminal: 1, line: "sleep 60".into(), wait: false }).unwrap();
+    player.play(&Move::line(1, "sleep 60", false)).unwrap();
     let mut after = |seconds| {
-        player.play(&Move::Sleep(seconds * SECOND)).unwrap();
+        player.play(&scripted(&format!("sleep: {seconds}s"))).unwrap();
         shown(&player).blocking_command
     };
     assert_eq!([2, 5, 60].map(&mut after), [None, Some("sleep 60".into()), None]);

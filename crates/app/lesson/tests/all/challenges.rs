@@ -1,9 +1,9 @@
 //! Challenges: the live checklist, the recap, practice variants, grading and worksheets.
 
 use crate::actions::{plain, problems, run, shown};
+use crate::scripted;
 use lesson::grade::grade;
-use lesson::{Lesson, Move, Player, Rules, Variant};
-use protocol::Fault;
+use lesson::{Lesson, Player, Rules, Variant};
 use protocol::lesson::{ActionStatus, Lang, Reading};
 use protocol::teach::{Block, Job, JobResult, MarkingSchemes};
 
@@ -60,7 +60,7 @@ fn the_checklist_follows_the_cluster_until_all_of_it_holds() {
 #[test]
 fn a_stopped_cluster_is_unknown_and_not_empty() {
     let mut player = Player::new(CHALLENGE).unwrap();
-    player.play(&Move::Fault(Fault::Crash { process: "m1".into() })).unwrap();
+    player.play(&scripted("{fault: crash, member: m1}")).unwrap();
     let goal = shown(&player).actions.remove(0);
     assert_eq!((goal.status, goal.now), (ActionStatus::Current, Some(Reading::Unknown)));
 }
@@ -210,7 +210,7 @@ fn the_stale_list_stays_stale_while_other_resources_change() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../static/lessons/19-cache_challenge.yaml");
     let mut player = Player::new(&std::fs::read_to_string(path).unwrap()).unwrap();
     // kube-apiserver renews its Lease every 10 s.
-    player.play(&Move::Sleep(30_000_000_000)).unwrap();
+    player.play(&scripted("sleep: 30s")).unwrap();
     assert_eq!(player.solve_step(0), Ok(true));
 }
 

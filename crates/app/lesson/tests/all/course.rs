@@ -1,6 +1,7 @@
 //! Built-in lessons, played by a learner who leaves the script in ways that they once misjudged.
 
 use crate::actions::{plain, run};
+use crate::scripted;
 use lesson::{Move, Player};
 use protocol::lesson::{Lang, Miss, Selection, Step};
 
@@ -20,7 +21,7 @@ fn a_read_leaves_the_write_on_screen() {
         ["kubectl apply -f pod.yaml; kubectl get pods", "ls"],
     ] {
         let mut player = start("01-apply");
-        player.play(&Move::Choose(1)).unwrap();
+        player.play(&scripted("answer: 1")).unwrap();
         script.into_iter().for_each(|line| run(&mut player, line));
         let shown = last_step(&player).request.into_iter().collect();
         let request = player.engine.session().probe().requests(u64::MAX, &shown, |_| true).remove(0);
@@ -33,7 +34,7 @@ fn a_corrected_typo_is_part_of_the_history() {
     let mut player = start("14-partitioned-leader");
     let put = |value| {
         let line = format!("etcdctl --endpoints=127.0.0.1:32379 put /owner {value}");
-        Move::Line { terminal: 1, line, wait: true }
+        Move::line(1, &line, true)
     };
     assert_eq!(player.solve_step(0), Ok(true));
     assert_eq!(player.play_step(1, &[put("carl"), put("carol")]), Ok(true));
@@ -80,7 +81,7 @@ fn a_prediction_hides_the_goals_after_it_and_guidance_waits_for_a_try() {
         (step.listed_actions().len(), plain(&step.actions[1].unmet), plain(&step.advice))
     };
     assert_eq!(shown(&player), (1, String::new(), String::new()));
-    player.play(&Move::Choose(1)).unwrap();
+    player.play(&scripted("answer: 1")).unwrap();
     run(&mut player, "etcdctl get /a");
     assert_eq!(shown(&player), (2, String::new(), String::new()));
     run(&mut player, "etcdctl put /b 1");

@@ -1,9 +1,10 @@
 //! What the exercise editor asks of the engine.
 
+use crate::scripted;
 use lesson::{Move, Player, job};
 use protocol::lesson::Lang;
 use protocol::teach::{Job, JobResult};
-use protocol::{Command, Fault, ViewCommand};
+use protocol::{Command, ViewCommand};
 
 const TEMPLATES: [&str; 4] = [
     include_str!("../../../../../static/templates/blank.yaml"),
@@ -27,9 +28,9 @@ fn a_changed_goal_is_evaluated_in_the_running_cluster() {
         )
     };
     let mut player = Player::new(&draft("false")).unwrap();
-    player.play(&Move::Line { terminal: 1, line: "kubectl get pods".into(), wait: true }).unwrap();
-    player.play(&Move::Fault(Fault::Crash { process: "leader".into() })).unwrap();
-    player.play(&Move::Sleep(5_000_000_000)).unwrap();
+    player.play(&Move::line(1, "kubectl get pods", true)).unwrap();
+    player.play(&scripted("{fault: crash, member: leader}")).unwrap();
+    player.play(&scripted("sleep: 5s")).unwrap();
     let mut is_met = |cel| {
         player.engine.handle(Command::View(ViewCommand::Draft { text: draft(cel), step: 0 }));
         player.engine.attempt().unwrap().steps[0].actions[0].met

@@ -1,6 +1,7 @@
 //! Random exercises that are built with the editor's own operations pass the check, and fail it without their solution.
 
 use crate::results::line;
+use crate::scripted;
 use crate::slides::outline;
 use i18n::T;
 use lesson::check::check;
@@ -12,7 +13,7 @@ use page_state::view::{View, ViewAction};
 use page_state::views::keys::KeysAction;
 use protocol::slides::Script;
 use protocol::worker::Cause;
-use protocol::{Command, Fault, Input, ViewKind};
+use protocol::{Command, Input, ViewKind};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -95,9 +96,10 @@ impl Editor {
     pub fn record_with(&mut self, part: Part, moves: &[Move], after: impl Fn(usize, &mut Recording)) {
         let ((steps, with_actions), mut recording) = (part.start(), Recording::default());
         let mut preview = Player::solved_to(&self.text(), steps, with_actions).unwrap().engine;
+        recording.stage = View::new("", "").open_view(&Default::default());
         recording.deliver(Cause::Started, &preview.progress(), &preview.take_events());
         for (index, script) in moves.iter().enumerate() {
-            for input in script.inputs(preview.session()).unwrap() {
+            for input in lesson::moves::inputs(script, preview.session()).unwrap() {
                 recording.input(&input);
                 preview.handle(Command::Input(input));
             }
@@ -130,15 +132,15 @@ impl Random {
 
 /// Returns something to do for an action or the set-up. It changes only what has this `name`.
 fn random_moves(random: &mut Random, kube: bool, name: &str) -> Vec<Move> {
-    let fault = |fault: fn(String) -> Fault| Move::Fault(fault("m3".into()));
+    let fault = |name| scripted(&format!("{{fault: {name}, member: m3}}"));
     let lines = |text: &str| text.replace("NAME", name).lines().map(line).collect();
     match random.below(if kube { 12 } else { 6 }) {
         0 => lines("etcdctl put /NAME 1\netcdctl put /NAME 1"),
         1 => lines("etcdctl get /NAME --rev=99999"),
         2 => lines("echo '{NAME}' > NAME.txt\ncat NAME.txt missing"),
-        3 => vec![fault(|process| Fault::Pause { process }), fault(|process| Fault::Resume { process })],
-        4 => vec![Move::Isolate("m3".into(), true), Move::Isolate("m3".into(), false)],
-        5 => vec![line(&format!("etcdctl watch /{name}")), Move::Interrupt(1)],
+        3 => vec![fault("pause"), fault("resume")],
+        4 => vec![fault("isolate"), fault("reconnect")],
+        5 => vec![line(&format!("etcdctl watch /{name}")), scripted("interrupt: 1")],
         6 => lines("kubectl create configmap NAME\nkubectl create cm NAME"),
         7 => lines("kubectl create namespace NAME\nkubectl -n NAME run web --image=nginx"),
         8 => lines("kubectl create deployment NAME --image=nginx\nkubectl logs deploy/NAME"),
@@ -147,7 +149,7 @@ fn random_moves(random: &mut Random, kube: bool, name: &str) -> Vec<Move> {
             "kubectl create configmap NAME\nkubectl get cm NAME -o yaml > f\nkubectl label cm NAME a=b\nkubectl replace -f f",
         ),
         _ => vec![
-            Move::File { path: format!("~/{name}"), text: "a: b\n".into() },
+            Move::File { file: format!("~/{name}"), text: "a: b\n".into() },
             line(&format!("kubectl apply -f {name}")),
         ],
     }
@@ -167,7 +169,7 @@ fn random_goal(
     match random.below(if kube { 7 } else { 3 }) {
         0 if is_last => {
             editor.add_goal(step, "leader", &[]);
-            vec![Move::Fault(Fault::Crash { process: "leader".into() })]
+            vec![scripted("{fault: crash, member: leader}")]
         }
         0 | 1 => {
             editor.add_goal(step, "key", &[&plain]);
@@ -304,12 +306,12 @@ fn a_demonstration_has_a_step_for_each_command_fault_and_look_and_can_be_present
     };
     let mut editor = Editor::new(false);
     let moves = [
-        Move::File { path: "~/v".into(), text: "1".into() },
+        Move::File { file: "~/v".into(), text: "1".into() },
         line("etcdctl put /a $(cat v)"),
-        Move::Fault(Fault::Crash { process: "m1".into() }),
+        scripted("{fault: crash, member: m1}"),
         line("nope"),
         line("etcdctl watch /a"),
-        Move::Interrupt(1),
+        scripted("interrupt: 1"),
     ];
     editor.record_with(Part::Steps(1), &moves, |index, recording| match index {
         1 => {
@@ -370,6 +372,6 @@ fn a_recorded_command_has_the_lines_that_it_read_and_no_others() {
     }
     let progress = preview.run(u64::MAX, preview.progress().now + UPDATE, true);
     recording.deliver(Cause::Update, &progress, &preview.take_events());
-    let moves = r#"["cat <<EOF\na\nEOF","read x\nls","ls","pwd",{"terminal":1,"line":"cat\nb","wait":false},{"sleep":"2s"}]"#;
+    let moves = r#"["cat <<EOF\na\nEOF","read x\nls","ls","pwd",{"line":"cat\nb","terminal":1,"wait":false},{"sleep":"2s"}]"#;
     assert_eq!(serde_json::to_string(&recording.moves()).unwrap(), moves);
 }

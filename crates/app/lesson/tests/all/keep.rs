@@ -1,11 +1,11 @@
 //! Keep conditions: what breaks one, which input is blamed, and where the way back leads.
 
 use crate::actions::{plain, run, shown, start};
+use crate::scripted;
 use lesson::{Move, Player};
 use protocol::lesson::{KeepStatus, Lang, Loss};
 use protocol::{Fault, Input};
 
-const SECOND: u64 = 1_000_000_000;
 const KEEP: &str = "keep: [{text: K, cel: 'key(\"/a\") != null', lost: 'Gone at {revision}.'}]";
 
 /// Starts an exercise whose second step needs the key `/a`, and ends when `/b` exists.
@@ -72,9 +72,9 @@ fn a_loop_in_another_terminal_is_not_blamed() {
             [(1, deletion.to_owned()), (2, format!("while true; do etcdctl {work}; sleep 0.1; done"))];
         lines.rotate_left(loop_starts_first.into());
         for (terminal, line) in lines {
-            player.play(&Move::Line { terminal, line, wait: false }).unwrap();
+            player.play(&Move::line(terminal, &line, false)).unwrap();
         }
-        player.play(&Move::Sleep(4 * SECOND)).unwrap();
+        player.play(&scripted("sleep: 4s")).unwrap();
         assert_eq!(loss(&player).inputs, line(deletion), "{work}, first: {loop_starts_first}");
     }
 }
@@ -108,23 +108,23 @@ fn a_loss_in_the_step_before_leads_back_there() {
 fn a_condition_is_not_broken_while_its_data_is_unknown() {
     let mut player = at_second_step("etcdctl put /first 1");
     for member in ["m1", "m2", "m3"] {
-        player.play(&Move::Fault(Fault::Crash { process: member.into() })).unwrap();
+        player.play(&scripted(&format!("{{fault: crash, member: {member}}}"))).unwrap();
     }
     assert_eq!(status(&player), KeepStatus::Unknown);
     for member in ["m1", "m2", "m3"] {
-        player.play(&Move::Fault(Fault::Restart { process: member.into() })).unwrap();
+        player.play(&scripted(&format!("{{fault: restart, member: {member}}}"))).unwrap();
     }
-    player.play(&Move::Sleep(10 * SECOND)).unwrap();
+    player.play(&scripted("sleep: 10s")).unwrap();
     assert_eq!(status(&player), KeepStatus::Holds);
 }
 
 #[test]
 fn what_a_stale_member_lacks_is_not_lost() {
     let mut player = start(&format!("{KEEP}, actions: [{{goal: 'false', text: C}}]"));
-    player.play(&Move::Isolate("m3".into(), true)).unwrap();
+    player.play(&scripted("{fault: isolate, member: m3}")).unwrap();
     run(&mut player, "etcdctl put /a 1");
     for member in ["m1", "m2"] {
-        player.play(&Move::Fault(Fault::Crash { process: member.into() })).unwrap();
+        player.play(&scripted(&format!("{{fault: crash, member: {member}}}"))).unwrap();
     }
     assert_eq!(shown(&player).keep[0].status, KeepStatus::Unknown);
 }
@@ -134,7 +134,7 @@ fn a_control_can_be_the_cause() {
     let keep =
         "keep: [{text: K, cel: 'members[1].role != \"stopped\"'}], actions: [{goal: 'false', text: C}]";
     let (mut player, crash) = (start(keep), Fault::Crash { process: "m2".into() });
-    player.play(&Move::Fault(crash.clone())).unwrap();
+    player.play(&scripted("{fault: crash, member: m2}")).unwrap();
     assert_eq!(loss(&player).inputs, [Input::Fault(crash)]);
 }
 
@@ -142,8 +142,8 @@ fn a_control_can_be_the_cause() {
 fn a_control_of_several_inputs_is_undone_as_one() {
     let mut player =
         start("keep: [{text: K, cel: 'members[0].role == \"leader\"'}], actions: [{goal: 'false', text: C}]");
-    player.play(&Move::Isolate("m1".into(), true)).unwrap();
-    player.play(&Move::Sleep(10 * SECOND)).unwrap();
+    player.play(&scripted("{fault: isolate, member: m1}")).unwrap();
+    player.play(&scripted("sleep: 10s")).unwrap();
     let Loss { inputs, before, .. } = loss(&player);
     assert_eq!((inputs.len(), before.inputs), (2, 1));
 }

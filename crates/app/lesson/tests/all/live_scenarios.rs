@@ -1,6 +1,7 @@
 //! Plays the start screen's examples and Raft's scenarios turn by turn, as the page does.
 
-use lesson::{Lesson, Move, Player, live_scenario};
+use crate::scripted;
+use lesson::{Lesson, Player, live_scenario};
 use protocol::host::Boot;
 use protocol::query::raft::WriteState;
 use protocol::scenario::{Example, RaftScenario, ScenarioId, ScenarioPosition, State};
@@ -167,7 +168,7 @@ fn an_example_that_cannot_run_fails_in_time_and_crashes_nothing() {
 fn an_example_does_not_replace_keys_that_it_cannot_keep() {
     let config = r#"{"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration", "resources": [{"resources": ["pods"], "providers": [{"identity": {}}]}]}"#;
     let mut page = Page::new(Config { encryption: Some(config.into()), ..Config::default() });
-    let failed = State::Failed("the EncryptionConfiguration must be edited by hand".into());
+    let failed = State::Failed("encrypt: secrets: the EncryptionConfiguration must be edited by hand".into());
     assert_eq!(page.start(ScenarioId::Example(Example::EncryptedSecret)), failed);
 }
 
@@ -217,7 +218,7 @@ fn an_election_ends_its_step_whoever_wins_and_an_impossible_one_ends_the_scenari
     page.input(Input::Fault(Fault::Crash { process: follower.clone() }));
     assert!(matches!(page.play(), State::Failed(wait) if wait.starts_with("wait: raft.term >")));
     // The step is at its wait again, and the old leader takes over in a later term.
-    page.position.since = None;
+    page.position.progress.since = None;
     [follower, leader.clone()]
         .into_iter()
         .for_each(|process| page.input(Input::Fault(Fault::Restart { process })));
@@ -236,11 +237,10 @@ fn a_lesson_can_wait_too() {
     let elect = r#"{fault: crash, member: leader}, {wait: 'raft.leader != ""'}"#;
     let mut player = Player::new(&with_setup(elect)).unwrap();
     assert!(player.engine.session().probe().members().iter().any(|m| m.role == "leader" && m.term == 3));
-    let never =
-        Move::Wait { condition: cel::Program::new("size(raft.in_sync) == 3").unwrap(), timeout: 2 * SECOND };
+    let never = scripted("{wait: size(raft.in_sync) == 3, timeout: 2s}");
     assert_eq!(player.play(&never), Err("the condition did not hold within 2s".into()));
     for (source, error) in [("raft.leadr == 1", "leadr"), ("recovering('a')", "no API server named")] {
-        let wait = Move::Wait { condition: cel::Program::new(source).unwrap(), timeout: SECOND };
+        let wait = scripted(&format!("{{wait: {source}, timeout: 1s}}"));
         assert!(player.play(&wait).unwrap_err().contains(error), "{source}");
     }
 }
@@ -257,6 +257,6 @@ fn a_lesson_cannot_pause_or_wait_for_its_history() {
 
 #[test]
 fn a_single_voter_cannot_be_isolated() {
-    let inputs = Move::IsolateMinority("m1".into()).inputs(&etcd(1).session);
+    let inputs = lesson::moves::inputs(&scripted("{fault: isolate-minority, member: m1}"), &etcd(1).session);
     assert_eq!(inputs, Err("a single voter cannot be in a minority".into()));
 }

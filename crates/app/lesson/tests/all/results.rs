@@ -1,5 +1,6 @@
 //! Results are scored by their replay alone; malformed ones are rejected with a reason.
 
+use crate::scripted;
 use gradebook::{Gradebook, Graded};
 use lesson::grade::grade;
 use lesson::result::ResultFile;
@@ -45,7 +46,7 @@ track: storage
 "#;
 
 pub fn line(line: &str) -> Move {
-    Move::Line { terminal: 1, line: line.to_owned(), wait: true }
+    Move::line(1, line, true)
 }
 
 fn played(moves: &[Move]) -> Player {
@@ -100,8 +101,13 @@ fn checker_reports_problems() {
 #[test]
 fn a_result_is_graded_by_its_replay() {
     let done = graded(
-        &result_file(&played(&[Move::Choose(1), line("etcdctl put /a 1"), line("false"), Move::Continue]))
-            .to_bytes(),
+        &result_file(&played(&[
+            scripted("answer: 1"),
+            line("etcdctl put /a 1"),
+            line("false"),
+            Move::Continue,
+        ]))
+        .to_bytes(),
     );
     assert!(done.done(), "{done:?}");
     assert_eq!((done.learner.as_str(), done.steps[0].choice, done.right[0]), ("piyo", Some(1), Some(2)));
@@ -132,7 +138,7 @@ fn the_gradebook_keeps_names_apart_that_differ_in_spaces_and_flags_a_claim_witho
 
 #[test]
 fn claims_are_never_scored() {
-    let mut forged = result_file(&played(&[Move::Choose(1), line("etcdctl put /a 1")]));
+    let mut forged = result_file(&played(&[scripted("answer: 1"), line("etcdctl put /a 1")]));
     forged.attempt.claims[0].choice = Some(2);
     for claim in &mut forged.attempt.claims {
         claim.done = true;
@@ -234,7 +240,7 @@ fn a_result_from_another_version_is_replayed_by_time() {
     // The lease expires during the sleep, so the outcome depends on the time of the last command.
     let lease = line("etcdctl lease grant 5 | cut -d' ' -f2 > id");
     let moves =
-        [lease, line("etcdctl put /a 1"), Move::Sleep(9_000_000_000), line("etcdctl lease revoke $(cat id)")];
+        [lease, line("etcdctl put /a 1"), scripted("sleep: 9s"), line("etcdctl lease revoke $(cat id)")];
     let mut result = from_another_version(&moves);
     let grade = graded(&result.to_bytes());
     assert_eq!((grade.refused, grade.unverified, &grade.steps[0].goals[..]), (None, None, &[true, true][..]));
@@ -258,12 +264,12 @@ fn a_result_from_another_version_is_replayed_by_time() {
 
 #[test]
 fn first_answers_and_help_come_from_the_replay_of_every_attempt() {
-    let mut first = result_file(&played(&[Move::Choose(1)])).attempt;
+    let mut first = result_file(&played(&[scripted("answer: 1")])).attempt;
     for action in [LessonAction::Hint, LessonAction::Hint, LessonAction::Solution] {
         let last = first.inputs.last().unwrap().clone();
         first.inputs.push(session::input_log::LoggedInput { input: Input::Lesson(action), ..last });
     }
-    let last = result_file(&played(&[Move::Choose(2)]));
+    let last = result_file(&played(&[scripted("answer: 2")]));
     let mut result = ResultFile { earlier: vec![first, last.attempt.clone()], ..last };
     let tries = |result: &ResultFile| {
         let Grade { steps, unverified, .. } = graded(&result.to_bytes());
@@ -355,7 +361,7 @@ fn a_shown_solution_counts_only_against_the_goals_that_were_still_open() {
         |player: &Player| grade(&result_file(player).to_bytes(), &assigned(LESSON), Lang::En).remove(0).marks;
     let mut player = Player::new(LESSON).unwrap();
     assert!(!marks(&player).is_started);
-    [Move::Choose(2), line("false")].iter().for_each(|m| player.play(m).unwrap());
+    [scripted("answer: 2"), line("false")].iter().for_each(|m| player.play(m).unwrap());
     let input = Input::Lesson(LessonAction::Solution);
     let event = player.engine.progress().event;
     player.log.push(session::input_log::LoggedInput { event, time: None, input: input.clone() });

@@ -1,19 +1,20 @@
 //! A step can choose a phase of Overview, a tab of another view, and the parameters of Sizing.
 
-use protocol::lesson::{EncryptionTab, RaftTab, SizingTab, StorageTab, ViewTab};
+use protocol::lesson::{EncryptionTab, RaftTab, SizingTab, StorageTab, ViewSelection, ViewTab};
 use protocol::sizing::{Parameters, Tier};
 
-/// Parses a one-step lesson with this `stage`, and returns it or its first problem.
-fn parse(stage: &str) -> Result<lesson::Lesson, String> {
+/// Parses a one-step lesson with this `stage`, and returns the view that it opens or its first problem.
+fn parse(stage: &str) -> Result<ViewSelection, String> {
     let text = "{en: a, ko: a, ja: a}";
     let file = format!(
         "format: 1\nid: tabs\nminutes: 1\ntitle: {text}\nquestion: {text}\nsteps: [{{text: {text}, stage: {stage}}}]\n"
     );
-    lesson::Lesson::parse(&file).map_err(|problems| problems[0].message.clone())
+    let lesson = lesson::Lesson::parse(&file).map_err(|problems| problems[0].message.clone())?;
+    Ok(lesson.steps[0].view.as_ref().unwrap().render(&|_| String::new()))
 }
 
 fn tab(stage: &str) -> Result<Option<ViewTab>, String> {
-    Ok(parse(stage)?.steps[0].view.as_ref().and_then(|view| view.tab))
+    Ok(parse(stage)?.tab)
 }
 
 #[test]
@@ -36,7 +37,7 @@ fn the_tab_is_optional_and_validated() {
 
 #[test]
 fn a_step_opens_a_phase_or_a_stage() {
-    let phase = |stage| parse(stage).map(|lesson| lesson.steps[0].view.as_ref().and_then(|view| view.phase));
+    let phase = |stage| parse(stage).map(|view| view.phase);
     assert_eq!(phase("{view: overview, phase: read-index}"), Ok(Some(trace::Phase::ReadIndex)));
     assert_eq!(phase("{view: overview, stage: read-index}"), Ok(None));
     assert_eq!(
@@ -48,10 +49,8 @@ fn a_step_opens_a_phase_or_a_stage() {
 #[test]
 fn sizing_parameters_start_from_a_tier() {
     assert_eq!(tab("{view: sizing, tab: quoted}"), Ok(Some(ViewTab::Sizing(SizingTab::Quoted))));
-    let sizing = |fields: &str| {
-        parse(&format!("{{view: sizing, sizing: {{{fields}}}}}"))
-            .map(|lesson| lesson.steps[0].view.as_ref().unwrap().sizing)
-    };
+    let sizing =
+        |fields: &str| parse(&format!("{{view: sizing, sizing: {{{fields}}}}}")).map(|view| view.sizing);
     let expected =
         Parameters { nodes: 300, configmap_updates: 30, watch_cache: false, ..Tier::Medium.parameters() };
     assert_eq!(sizing("tier: medium, nodes: 300, watch-cache: false"), Ok(Some(expected)));

@@ -23,7 +23,9 @@ const RESTRICTED: [(&str, &[&str]); 6] = [
 /// Reports whether a crate is the page, its state, or one of those that it shares with the engine. They depend only on
 /// each other.
 fn is_in_page(name: &str) -> bool {
-    ["web", "page/", "model/", "base/trace", "base/upstream"].iter().any(|prefix| name.starts_with(prefix))
+    ["web", "page/", "model/", "base/trace", "base/upstream", "base/gocompat"]
+        .iter()
+        .any(|prefix| name.starts_with(prefix))
 }
 
 /// Third-party crates that need a browser. Only `web` may use them.

@@ -30,7 +30,7 @@ pub struct Action {
     pub error: String,
 }
 
-/// What identifies a request, however its command was spelled. An exercise file has it in this shape.
+/// What identifies a request, however its command was spelled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SentRequest {
     /// The HTTP method, or the etcdctl command.

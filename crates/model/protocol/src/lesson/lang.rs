@@ -38,3 +38,24 @@ impl Lang {
         Lang::ALL.into_iter().find(|lang| lang.tag() == main)
     }
 }
+
+/// A text in each language.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Translated<T = String> {
+    pub en: T,
+    pub ko: T,
+    pub ja: T,
+}
+
+impl<T> Translated<T> {
+    /// Returns the text in a language.
+    pub fn get(&self, lang: Lang) -> &T {
+        [&self.en, &self.ko, &self.ja][lang as usize]
+    }
+
+    /// Converts the text of each language.
+    pub fn map<U>(&self, convert: impl Fn(&T) -> U) -> Translated<U> {
+        Translated { en: convert(&self.en), ko: convert(&self.ko), ja: convert(&self.ja) }
+    }
+}

@@ -11,7 +11,7 @@ mod tab_names;
 pub use action::{Action, ActionKind, ActionStatus, Miss, Reading, SentRequest};
 pub use cluster_types::lesson::{LessonAction, Selection, SelectionKind};
 pub use keep::{Keep, KeepStatus, Loss};
-pub use lang::Lang;
+pub use lang::{Lang, Translated};
 pub use selection::{Evidence, EvidenceMark, Part, Selected};
 pub use tab_names::tabs;
 
@@ -53,6 +53,11 @@ pub enum Inline {
     Term(String),
     /// A value computed from the running cluster.
     Value(String),
+    /// A link to the answer with this ID.
+    Link {
+        text: String,
+        answer: String,
+    },
 }
 
 impl Inline {
@@ -62,7 +67,8 @@ impl Inline {
         | Inline::Code(text)
         | Inline::Command(text)
         | Inline::Term(text)
-        | Inline::Value(text)) = self;
+        | Inline::Value(text)
+        | Inline::Link { text, .. }) = self;
         text
     }
 }

@@ -4,10 +4,10 @@
 //! joined by dots, such as `steps.0.text`.
 
 use i18n::{T, msg};
+use script::Move;
 use serde::Serialize;
 
 use super::goal_presets::Preset;
-use super::recorded::Move;
 use super::recording::Recording;
 
 /// An exercise that is being edited.

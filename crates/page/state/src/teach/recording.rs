@@ -3,11 +3,13 @@
 
 use i18n::{Msg, T, msg, say, terms};
 use protocol::lesson::{Selected, Selection, SelectionKind, SentRequest};
+use protocol::query::storage::PageRef;
 use protocol::worker::Cause;
 use protocol::{Event, Fault, Input, RunProgress, TermId};
-
-use super::open_view::OpenView;
-use super::recorded::{Action, Move, Step, Target, escape};
+use script::{
+    Action, ByteRange, Duration, ExerciseStep, Move, Name, Number, OneOrMore, Page, Request, Scalar, Target,
+    Template, Text, View, WriteFilter,
+};
 
 /// The seconds that pass after a fault, for an election or a restart.
 const FAULT_PAUSE: u64 = 5;
@@ -17,7 +19,12 @@ const START_PAUSE: u64 = 2;
 const MAX_PAUSE: u64 = 10;
 
 fn is_same_link_fault(a: &Move, b: &Move) -> bool {
-    matches!((a, b), (Move::Link { fault: a, .. }, Move::Link { fault: b, .. }) if a == b)
+    use script::Fault::{Cut, Heal};
+    matches!(
+        (a, b),
+        (Move::Fault(Cut { .. }), Move::Fault(Cut { .. }))
+            | (Move::Fault(Heal { .. }), Move::Fault(Heal { .. }))
+    )
 }
 
 /// A recorded command.
@@ -54,7 +61,7 @@ impl ItemKind {
 struct Item {
     kind: ItemKind,
     /// The view that was open, and the number of the cluster's event, when it began.
-    stage: OpenView,
+    stage: View,
     event: u64,
     /// The cluster's virtual time when it ended, in nanoseconds, and the revision before it began.
     ended: u64,
@@ -64,15 +71,16 @@ struct Item {
 }
 
 impl Item {
-    /// Returns the time to let pass after it, as a duration.
-    fn pause(&self) -> Option<String> {
+    /// Returns the time to let pass after it.
+    fn pause(&self) -> Option<Duration> {
         let is_left_running = matches!(&self.kind, ItemKind::Command(command) if !command.is_waited);
         let seconds = if is_left_running { START_PAUSE } else { self.pause };
-        (seconds > 0).then(|| format!("{seconds}s"))
+        (seconds > 0).then(|| Duration::seconds(seconds))
     }
 
     /// Returns it as an action. A find action gets a text that its author should replace.
     fn action(&self, t: T) -> Option<Action> {
+        let action = Action { pause: self.pause(), ..Action::default() };
         Some(match &self.kind {
             ItemKind::Command(Command { term, line, is_waited, outcome, .. }) => {
                 let (status, mut requests) = outcome.clone().unwrap_or_default();
@@ -80,24 +88,29 @@ impl Item {
                 if line.contains('>') || line.contains("=$(") {
                     requests.clear();
                 }
-                requests.iter_mut().filter(|_| !is_waited).for_each(|request| request.status.clear());
+                let request = |SentRequest { verb, target, body, status }| Request {
+                    verb,
+                    target,
+                    body,
+                    status: (*is_waited && !status.is_empty()).then_some(Scalar(status)),
+                };
                 // A higher status is that of a signal, as of Ctrl-C.
-                let status = Some(status).filter(|status| (1..=128).contains(status));
-                Action::Run {
-                    run: escape(line),
-                    terminal: (*term > 1).then_some(2),
-                    background: (!is_waited).then_some(true),
-                    fails: status.map(|_| true),
-                    status,
-                    requests,
-                    pause: self.pause(),
+                let fails = (1..=128).contains(&status);
+                Action {
+                    run: Some(Template::literal(line)),
+                    terminal: (*term > 1).then_some(Number(2)),
+                    background: !is_waited,
+                    fails,
+                    status: fails.then_some(Number(status as u32)),
+                    requests: requests.into_iter().map(request).collect(),
+                    ..action
                 }
             }
-            ItemKind::Control(moves) => Action::Control { control: moves.clone(), pause: self.pause() },
+            ItemKind::Control(moves) => Action { control: Some(OneOrMore(moves.clone())), ..action },
             ItemKind::Look => return None,
             ItemKind::Selection(selected) => {
-                let text = t.s(task(selected.selection.kind())).into();
-                Action::Find { find: Box::new(Target::of(selected.clone())?), text }
+                let text = Some(Text::plain(t.s(task(selected.selection.kind()))));
+                Action { find: Some(OneOrMore(vec![target(selected.clone())?])), text, ..action }
             }
         })
     }
@@ -115,7 +128,7 @@ pub struct Recording {
     /// The terminals in which no command runs.
     idle: Vec<TermId>,
     /// The view that is open.
-    pub stage: OpenView,
+    pub stage: View,
     /// The number of inputs that no move can express, such as the result of `kubectl edit`.
     pub skipped: usize,
 }
@@ -173,49 +186,36 @@ impl Recording {
             }
         }
         (self.is_live, self.live_from) = (true, None);
-        let process = |fault, member| Move::Process { fault, member };
         let next = match input.clone() {
             Input::TermLine { .. } => return,
             Input::TermInterrupt { term } | Input::TermClose { term } if self.idle.contains(&term) => return,
-            Input::TermInterrupt { term } | Input::TermClose { term } => Move::Interrupt { interrupt: term },
+            Input::TermInterrupt { term } | Input::TermClose { term } => {
+                Move::Interrupt { interrupt: Number(term) }
+            }
             Input::WriteFile { path, data } => {
                 Move::File { file: path, text: String::from_utf8_lossy(&data).into() }
             }
             Input::Encryption { config, server } => {
-                Move::Encryption { encryption: config, server: server.map(|index| index + 1) }
+                Move::Encryption { encryption: config, server: server.map(|index| Number(index as u32 + 1)) }
             }
-            Input::Fault(Fault::Crash { process: name }) => process("crash", name),
-            Input::Fault(Fault::Stop { process: name }) => process("stop", name),
-            Input::Fault(Fault::Restart { process: name }) => process("restart", name),
-            Input::Fault(Fault::Pause { process: name }) => process("pause", name),
-            Input::Fault(Fault::Resume { process: name }) => process("resume", name),
-            Input::Fault(Fault::Lead { process: name }) => process("lead", name),
-            Input::Fault(Fault::Cut { from, to, both }) => Move::Link { fault: "cut", from, to, both },
-            Input::Fault(Fault::Heal { from, to, both }) => Move::Link { fault: "heal", from, to, both },
-            Input::Fault(Fault::StopHost { host }) => Move::Host { fault: "stop-host", host },
-            Input::Fault(Fault::StartHost { host }) => Move::Host { fault: "start-host", host },
-            Input::Hold { trace: None, stage, process } => Move::Hold { hold: stage.id(), process },
-            Input::Release { trace: None, stage, process } => Move::Release { release: stage.id(), process },
+            Input::Fault(fault) if let Some(fault) = scripted(fault.clone()) => Move::Fault(fault),
+            Input::Hold { trace: None, stage, process } => Move::Hold { hold: Name(stage), process },
+            Input::Release { trace: None, stage, process } => Move::Release { release: Name(stage), process },
             Input::Safeguard { safeguard, enabled } => {
-                Move::Safeguard { safeguard: safeguard.name(), enabled }
+                Move::Safeguard { safeguard: Name(safeguard), enabled }
             }
-            Input::Workload(action) => Move::Workload { workload: action.name() },
+            Input::Workload(action) => Move::Workload { workload: Name(action) },
             _ => return self.skipped += 1,
         };
         // A member is also selected just to reach its buttons.
-        if let Move::Process { member, .. } | Move::Link { from: member, .. } = &next {
-            let member = Selection::Member(member.clone());
+        if let Move::Fault(fault) = &next
+            && let Some(member) = fault.member()
+        {
+            let member = Selection::Member(member.to_owned());
             self.items
                 .pop_if(|last| matches!(&last.kind, ItemKind::Selection(last) if last.selection == member));
         }
-        let disrupts = matches!(
-            next,
-            Move::Process { .. }
-                | Move::Link { .. }
-                | Move::Host { .. }
-                | Move::Encryption { .. }
-                | Move::Workload { .. }
-        );
+        let disrupts = matches!(next, Move::Fault(_) | Move::Encryption { .. } | Move::Workload { .. });
         match self.items.last_mut().map(|last| &mut last.kind) {
             Some(ItemKind::Control(moves)) if is_same_link_fault(&moves[0], &next) => moves.push(next),
             _ => self.push(ItemKind::Control(vec![next]), if disrupts { FAULT_PAUSE } else { 0 }),
@@ -295,11 +295,8 @@ impl Recording {
         let mut moves = Vec::new();
         for item in &self.items {
             match &item.kind {
-                ItemKind::Command(Command { term: 1, line, is_waited: true, .. }) => {
-                    moves.push(Move::Command(line.clone()))
-                }
                 ItemKind::Command(Command { term, line, is_waited, .. }) => {
-                    moves.push(Move::Line { terminal: *term, line: line.clone(), wait: *is_waited })
+                    moves.push(Move::Line { terminal: Number(*term), line: line.clone(), wait: *is_waited })
                 }
                 ItemKind::Control(own) => moves.extend_from_slice(own),
                 ItemKind::Selection(_) | ItemKind::Look => {}
@@ -316,10 +313,11 @@ impl Recording {
 
     /// Returns the recording as a demonstration: a step for each command, control and look, and one for the view that
     /// is open at the end, if that is new. A command shares its step with an edit before it, and a Ctrl-C after it.
-    pub fn steps(&self, t: T) -> Vec<Step> {
-        let look = |stage: &OpenView| {
-            let text = Some(say!(t, msg::EXERCISE_LOOK, view = t.s(terms::view(stage.view))));
-            Step { text, stage: stage.clone(), actions: Vec::new() }
+    pub fn steps(&self, t: T) -> Vec<ExerciseStep> {
+        let look = |stage: &View| {
+            let view = t.s(terms::view(stage.view.unwrap_or_default().0));
+            let text = Some(Text::plain(&say!(t, msg::EXERCISE_LOOK, view = view)));
+            ExerciseStep { text, stage: Some(stage.clone()), ..ExerciseStep::default() }
         };
         let is_edit = |item: &Item| match &item.kind {
             ItemKind::Control(moves) => matches!(moves[0], Move::File { .. }),
@@ -329,25 +327,72 @@ impl Recording {
             self.items.iter().filter(|item| !matches!(item.kind, ItemKind::Selection(_))).collect();
         let step = |items: &[&Item]| match items.iter().find(|item| !is_edit(item)).unwrap_or(&items[0]) {
             Item { kind: ItemKind::Look, stage, .. } => look(stage),
-            Item { stage, .. } => Step {
-                text: None,
-                stage: stage.before_action(),
+            Item { stage, .. } => ExerciseStep {
+                // The selected phase was that of the request before.
+                stage: Some(View { phase: None, ..stage.clone() }),
                 actions: items.iter().filter_map(|item| item.action(t)).collect(),
+                ..ExerciseStep::default()
             },
         };
         let joins = |item: &&Item, next: &&Item| match (&item.kind, &next.kind) {
             (_, ItemKind::Command(_)) => is_edit(item),
             (ItemKind::Command(command), ItemKind::Control(moves)) => {
-                moves[..] == [Move::Interrupt { interrupt: command.term }]
+                moves[..] == [Move::Interrupt { interrupt: Number(command.term) }]
             }
             _ => false,
         };
-        let mut steps: Vec<Step> = items.chunk_by(joins).map(step).collect();
-        if steps.last().is_some_and(|last| last.stage != self.stage) {
+        let mut steps: Vec<_> = items.chunk_by(joins).map(step).collect();
+        if steps.last().is_some_and(|last| last.stage.as_ref() != Some(&self.stage)) {
             steps.push(look(&self.stage));
         }
         steps
     }
+}
+
+/// Returns the fault that a move can name, if there is one.
+fn scripted(fault: Fault) -> Option<script::Fault> {
+    use script::Fault::*;
+    Some(match fault {
+        Fault::Crash { process: member } => Crash { member },
+        Fault::Stop { process: member } => Stop { member },
+        Fault::Restart { process: member } => Restart { member },
+        Fault::Pause { process: member } => Pause { member },
+        Fault::Resume { process: member } => Resume { member },
+        Fault::Lead { process: member } => Lead { member },
+        Fault::Cut { from, to, both } => Cut { from, to, both },
+        Fault::Heal { from, to, both } => Heal { from, to, both },
+        Fault::StopHost { host } => StopHost { host },
+        Fault::StartHost { host } => StartHost { host },
+        _ => return None,
+    })
+}
+
+/// Returns what a find action accepts for a selection.
+fn target(Selected { selection, write, .. }: Selected) -> Option<Target> {
+    let (mut target, literal) = (Target::default(), |text: &str| Some(Template::literal(text)));
+    let number = |number: u64| Template::literal(&number.to_string());
+    match selection {
+        Selection::Phase(phase) => target.phase = Some(Name(phase)),
+        // A write's revision depends on when the learner acts.
+        Selection::Write(_) => {
+            let (write, key) = write?;
+            let (key, writer) = (literal(&key), literal(&write.writer));
+            target.write = Some(WriteFilter { key, writer, revision: None, verb: Some(Name(write.verb)) });
+        }
+        Selection::Key(key) => target.key = literal(&key),
+        Selection::Revision { key, revision } => {
+            (target.key, target.revision) = (literal(&key), literal(&revision.to_string()));
+        }
+        Selection::Field(path) => target.field = literal(&path),
+        Selection::Bytes { from, to } => {
+            target.bytes = Some(ByteRange { from: number(from.into()), to: number(to.into()) })
+        }
+        Selection::Member(name) => target.member = literal(&name),
+        Selection::Page(PageRef::Id(id)) => target.page = Some(Page::Id(number(id))),
+        Selection::Page(PageRef::Row { .. }) => return None,
+        Selection::Metric(name) => target.metric = Some(Name::parse(&name)?),
+    }
+    Some(target)
 }
 
 /// Returns the instruction of a recorded selection.
@@ -368,6 +413,7 @@ fn task(kind: SelectionKind) -> Msg {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use serde_json::json;
 
     fn prompt(term: TermId) -> Event {
         Event::Prompt { term, prompt: String::new(), more: false }
@@ -387,8 +433,8 @@ mod tests {
         recording.deliver(Cause::Update, &recording.now.clone(), events);
     }
 
-    fn sleep(time: &str) -> Move {
-        Move::Sleep { sleep: time.into() }
+    fn assert_written(values: impl serde::Serialize, expected: serde_json::Value) {
+        assert_eq!(json!(values), expected);
     }
 
     #[test]
@@ -399,8 +445,8 @@ mod tests {
         recording.deliver(Cause::Update, &RunProgress::default(), &[prompt(2), ended(1, 130, &[])]);
         recording.input(&Input::TermInterrupt { term: 2 });
         recording.input(&Input::Edited { effect: 1, text: None });
-        let watch = Move::Line { terminal: 2, line: line.into(), wait: false };
-        assert_eq!(recording.moves(), [watch, sleep("2s"), Move::Interrupt { interrupt: 2 }]);
+        let watch = json!({"terminal": 2, "line": line, "wait": false});
+        assert_written(recording.moves(), json!([watch, {"sleep": "2s"}, {"interrupt": 2}]));
         assert_eq!(recording.skipped, 1);
     }
 
@@ -415,7 +461,7 @@ mod tests {
                 &[],
             );
         }
-        assert_eq!(recording.moves(), [Move::Command("a".into()), sleep("3s")]);
+        assert_written(recording.moves(), json!(["a", {"sleep": "3s"}]));
     }
 
     #[test]
@@ -430,7 +476,7 @@ mod tests {
         [40, 20].into_iter().for_each(|event| {
             recording.undo_action(event, &Input::TermLine { term: 1, line: String::new() })
         });
-        assert_eq!(recording.moves(), ["a", "d"].map(|line| Move::Command(line.into())));
+        assert_written(recording.moves(), json!(["a", "d"]));
     }
 
     #[test]
@@ -442,8 +488,8 @@ mod tests {
         recording.deliver(Cause::Rewound, &at(5), &[]);
         recording.input(&Input::TermInterrupt { term: 1 });
         recording.deliver(Cause::Update, &at(6), &[prompt(1), ended(1, 130, &[])]);
-        let running = Move::Line { terminal: 1, line: "a".into(), wait: false };
-        assert_eq!(recording.moves(), [running, sleep("2s"), Move::Interrupt { interrupt: 1 }]);
+        let running = json!({"terminal": 1, "line": "a", "wait": false});
+        assert_written(recording.moves(), json!([running, {"sleep": "2s"}, {"interrupt": 1}]));
     }
 
     #[test]
@@ -458,7 +504,7 @@ mod tests {
         recording.deliver(Cause::Update, &at(9), &[]);
         let first = Event::Ended { id: 1, status: 0, unread: 2, requests: Vec::new() };
         recording.deliver(Cause::Update, &at(20), &[busy(1, 2, "b"), first, ended(2, 0, &[])]);
-        assert_eq!(recording.moves(), ["a", "b"].map(|line| Move::Command(line.into())));
+        assert_written(recording.moves(), json!(["a", "b"]));
     }
 
     #[test]
@@ -473,17 +519,13 @@ mod tests {
             recording.input(&Input::Fault(Fault::Cut { from: "m1".into(), to: to.into(), both: true }));
         }
         recording.deliver(Cause::Update, &RunProgress::default(), &["m1", "m2"].map(select));
-        let cut = |to: &str| Move::Link { fault: "cut", from: "m1".into(), to: to.into(), both: true };
-        let (run, (terminal, background, pause)) =
-            (r#"post {string("{")}a} ${b}"#.into(), Default::default());
-        let expected = [
-            Action::Run { run, terminal, background, fails: Some(true), status: Some(1), requests, pause },
-            Action::Control { control: vec![cut("m2"), cut("m3")], pause: Some("5s".into()) },
-            Action::Find {
-                find: Box::new(Target::of(Selection::Member("m2".into()).into()).unwrap()),
-                text: "Select the right member".into(),
-            },
-        ];
-        assert_eq!(recording.actions(T::default()), expected);
+        let cut = |to| json!({"fault": "cut", "from": "m1", "to": to, "both": true});
+        let requests = json!([{"verb": "POST", "target": "/a", "status": "422"}]);
+        let expected = json!([
+            {"run": r#"post {string("{")}a} ${b}"#, "fails": true, "status": 1, "requests": requests},
+            {"control": [cut("m2"), cut("m3")], "pause": "5s"},
+            {"find": {"member": "m2"}, "text": "Select the right member"},
+        ]);
+        assert_written(recording.actions(T::default()), expected);
     }
 }

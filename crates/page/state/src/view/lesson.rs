@@ -7,10 +7,10 @@ use protocol::lesson::{
 use protocol::query::Path;
 use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
+use script::Name;
 
 use crate::components::files::rules::abbreviate;
 use crate::stepper::{Screen, StepperAction, StepperPosition};
-use crate::teach::open_view::OpenView;
 use crate::view::frame::{FrameAction, Tab};
 use crate::view::{View, ViewAction};
 use crate::views::bytes::{BytesAction, Subject};
@@ -95,7 +95,9 @@ impl View {
     }
 
     /// Describes what is open, for a recorded step. `path` is that of the followed request.
-    pub fn open_view(&self, path: &Path) -> OpenView {
+    ///
+    /// It has no revision, because the same commands get other revisions at another pace.
+    pub fn open_view(&self, path: &Path) -> script::View {
         let (kind, cluster) = (self.view_kind, &self.cluster);
         let tab = match (kind, cluster.cache.panel) {
             (ViewKind::Keys, _) if self.presentation().table => Some(ViewTab::Keys(KeysTab::Table)),
@@ -116,16 +118,21 @@ impl View {
         let key = cluster.keys.key.as_ref().filter(|_| shows_key && !cluster.keys.follows_writes);
         let phase = match self.stepper.cursor(path).screen {
             Screen::Phase(phase) if kind == ViewKind::Overview && !self.stepper.is_at_opening() => {
-                Some(phase.id())
+                Some(Name(phase))
             }
             _ => None,
         };
-        OpenView {
-            view: kind,
-            tab: tabs(kind).iter().find(|(_, each)| Some(*each) == tab).map(|(name, _)| *name),
-            key: key.map(|key| String::from_utf8_lossy(key).into_owned()),
-            cache: (kind == ViewKind::Cache).then(|| cluster.cache.resource.clone()),
+        script::View {
+            view: Some(Name(kind)),
+            tab: tabs(kind)
+                .iter()
+                .find(|(_, each)| Some(*each) == tab)
+                .map_or("", |(name, _)| name)
+                .to_owned(),
+            key: key.map(|key| String::from_utf8_lossy(key).into_owned()).unwrap_or_default(),
+            cache: if kind == ViewKind::Cache { cluster.cache.resource.clone() } else { String::new() },
             phase,
+            ..Default::default()
         }
     }
 

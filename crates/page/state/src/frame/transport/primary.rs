@@ -1,13 +1,13 @@
 //! What the primary button does next, and its label.
 
 use i18n::{T, explain, msg, say};
+use protocol::lesson::Translated;
 use protocol::query::Stride;
-use protocol::scenario::{State, Translated};
+use protocol::scenario::State;
 use protocol::{TermId, ViewKind};
 use trace::{Phase, Stage};
 
 use super::{next_object, steps_by_message, write_cursor};
-use crate::scenario::translate;
 use crate::session::{Lifecycle, Session};
 use crate::view::View;
 
@@ -163,7 +163,7 @@ impl Primary {
             Primary::NextWrite | Primary::LastWrite => msg::CHANGES_NEXT,
             Primary::NextMessage => msg::RAFT_NEXT_MESSAGE,
             Primary::ScenarioStep(ref label) => {
-                return say!(t, msg::DO_NEXT_NAMED, name = translate(t, label));
+                return say!(t, msg::DO_NEXT_NAMED, name = label.get(t.0));
             }
             Primary::ScenarioRunning => msg::RAFT_STEP_RUNNING,
             Primary::Release => msg::HOLD_RELEASE,

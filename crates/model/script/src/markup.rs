@@ -1,22 +1,44 @@
-//! Lesson markup: `` `code` ``, `*term*`, `{expression}`, and blank lines between paragraphs.
+//! The markup of a step's texts: `` `code` ``, `*term*`, `{expression}`, `[text](answer:NAME)`, and blank lines between
+//! paragraphs.
 //!
 //! In a text of several lines, code that is alone on its line is a command, which is shown on a line of its own.
 //! So is a block between two fences of three backticks.
 //!
 //! `{` starts an expression only before a letter and not after `$`, so JSON, JSONPath and `${name}` need no escaping.
 
-use cel::Program;
-use protocol::lesson::{Inline, Lang, Line};
+use crate::value::Scalar;
+use protocol::lesson::{Inline, Line};
+use serde::de::{DeserializeOwned, Error};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+/// A CEL expression. It is serialized as its source.
+pub trait Expression: Clone + Default + Serialize + DeserializeOwned {
+    /// Parses it, or says what is wrong with it.
+    fn parse(source: &str) -> Result<Self, String>;
+
+    /// Returns it as it was written.
+    fn source(&self) -> &str;
+}
+
+impl Expression for String {
+    fn parse(source: &str) -> Result<String, String> {
+        Ok(source.to_owned())
+    }
+
+    fn source(&self) -> &str {
+        self
+    }
+}
 
 /// Literal text or a placeholder.
 #[derive(Clone, Debug, PartialEq)]
-enum Piece {
+enum Piece<E> {
     Text(String),
-    Placeholder(Program),
+    Placeholder(E),
 }
 
-impl Piece {
-    fn placeholder(&self) -> Option<&Program> {
+impl<E> Piece<E> {
+    fn placeholder(&self) -> Option<&E> {
         match self {
             Piece::Placeholder(program) => Some(program),
             Piece::Text(_) => None,
@@ -25,36 +47,50 @@ impl Piece {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-enum Part {
-    Plain(Piece),
-    Code(Vec<Piece>),
-    Command(Vec<Piece>),
+enum Part<E> {
+    Plain(Piece<E>),
+    Code(Vec<Piece<E>>),
+    Command(Vec<Piece<E>>),
     Term(String),
+    Link { text: String, answer: String },
 }
 
 /// Parsed markup in one language.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Markup {
-    paragraphs: Vec<Vec<Part>>,
+pub struct Markup<E = String> {
+    source: String,
+    paragraphs: Vec<Vec<Part<E>>>,
 }
-
-/// Shown for a placeholder that has no value.
-pub const UNKNOWN: &str = "?";
 
 const FENCE: &str = "```";
 
-/// Parses up to the first of the `delimiters`. Returns the pieces and the remaining text, which starts with it.
-fn pieces<'a>(text: &'a str, delimiters: &[char]) -> Result<(Vec<Piece>, &'a str), String> {
+fn starts_placeholder(before: &str, rest: &str) -> bool {
+    let is_braced =
+        rest.strip_prefix('{').is_some_and(|after| after.starts_with(|c: char| c.is_ascii_alphabetic()));
+    is_braced && !before.ends_with('$')
+}
+
+/// Splits a text that starts with a link into the link's text, the name of its answer, and the rest.
+fn link(text: &str) -> Option<(&str, &str, &str)> {
+    let inside = text.strip_prefix('[')?;
+    let (label, rest) = inside.split_at(inside.find(['[', ']'])?);
+    let target = rest.strip_prefix("](answer:")?;
+    let (answer, rest) = target.split_at(target.find(|c: char| !c.is_ascii_alphanumeric() && c != '-')?);
+    Some((label, answer, rest.strip_prefix(')')?))
+}
+
+/// Parses until the remaining text satisfies `is_end`. Returns the pieces and that text.
+fn pieces<E: Expression>(text: &str, is_end: fn(&str) -> bool) -> Result<(Vec<Piece<E>>, &str), String> {
     let (mut out, mut plain, mut rest) = (Vec::new(), String::new(), text);
-    while let Some(c) = rest.chars().next().filter(|c| !delimiters.contains(c)) {
+    while let Some(c) = rest.chars().next().filter(|_| !is_end(rest)) {
         let after = &rest[c.len_utf8()..];
-        if c == '{' && after.starts_with(|c: char| c.is_ascii_alphabetic()) && !plain.ends_with('$') {
+        if starts_placeholder(&plain, rest) {
             let len = expression(after).ok_or_else(|| format!("{{{after}: the brace is not closed"))?;
             if !plain.is_empty() {
                 out.push(Piece::Text(core::mem::take(&mut plain)));
             }
             let source = &after[..len];
-            out.push(Piece::Placeholder(Program::new(source).map_err(|e| format!("{{{source}}}: {e}"))?));
+            out.push(Piece::Placeholder(E::parse(source).map_err(|e| format!("{{{source}}}: {e}"))?));
             rest = &after[len + 1..];
             continue;
         }
@@ -110,19 +146,19 @@ fn fenced_commands(block: &str) -> String {
     lines.iter().map(|line| line.get(shared..).unwrap_or("")).collect::<Vec<_>>().join("\n")
 }
 
-impl Markup {
+impl<E: Expression> Markup<E> {
     /// Parses markup. Fails on an unclosed delimiter or an invalid expression.
-    pub fn parse(text: &str) -> Result<Markup, String> {
+    pub fn parse(text: &str) -> Result<Markup<E>, String> {
         let (mut paragraphs, has_lines) = (Vec::new(), text.trim().contains('\n'));
         for paragraph in split_paragraphs(text).iter().map(|p| p.trim()).filter(|p| !p.is_empty()) {
             let (mut parts, mut rest) = (Vec::new(), paragraph);
             while !rest.is_empty() {
                 if let Some(fenced) = rest.strip_prefix(FENCE) {
                     let (block, after) = fenced.split_once(FENCE).ok_or("a ``` is not closed")?;
-                    parts.push(Part::Command(pieces(&fenced_commands(block), &[])?.0));
+                    parts.push(Part::Command(pieces(&fenced_commands(block), |_| false)?.0));
                     rest = after;
                 } else if let Some(code) = rest.strip_prefix('`') {
-                    let (inside, after) = pieces(code, &['`'])?;
+                    let (inside, after) = pieces(code, |rest| rest.starts_with('`'))?;
                     let unclosed = || format!("the backtick before {code:?} is not closed");
                     let before = &paragraph[..paragraph.len() - rest.len()];
                     rest = after.strip_prefix('`').ok_or_else(unclosed)?;
@@ -137,39 +173,46 @@ impl Markup {
                     let (inside, after) = term.split_once('*').ok_or("a * is not closed")?;
                     parts.push(Part::Term(inside.to_owned()));
                     rest = after;
+                } else if let Some((text, answer, after)) = link(rest) {
+                    parts.push(Part::Link { text: text.to_owned(), answer: answer.to_owned() });
+                    rest = after;
                 } else {
-                    let (plain, after) = pieces(rest, &['`', '*'])?;
+                    let (plain, after) =
+                        pieces(rest, |rest| rest.starts_with(['`', '*']) || link(rest).is_some())?;
                     parts.extend(plain.into_iter().map(Part::Plain));
                     rest = after;
                 }
             }
             paragraphs.push(parts);
         }
-        Ok(Markup { paragraphs })
+        Ok(Markup { source: text.to_owned(), paragraphs })
     }
+}
 
+impl<E> Markup<E> {
     /// Returns the placeholder expressions.
-    pub fn placeholders(&self) -> impl Iterator<Item = &Program> {
-        fn inside(part: &Part) -> &[Piece] {
+    pub fn placeholders(&self) -> impl Iterator<Item = &E> {
+        fn inside<E>(part: &Part<E>) -> &[Piece<E>] {
             match part {
                 Part::Plain(p) => core::slice::from_ref(p),
                 Part::Code(list) | Part::Command(list) => list,
-                Part::Term(_) => &[],
+                Part::Term(_) | Part::Link { .. } => &[],
             }
         }
         self.paragraphs.iter().flatten().flat_map(inside).filter_map(Piece::placeholder)
     }
 
     /// Renders the paragraphs, using `fill` to evaluate placeholders.
-    pub fn paragraphs(&self, fill: &dyn Fn(&Program) -> String) -> Vec<Line> {
-        let text = |piece: &Piece| match piece {
+    pub fn paragraphs(&self, fill: &dyn Fn(&E) -> String) -> Vec<Line> {
+        let text = |piece: &Piece<E>| match piece {
             Piece::Text(t) => t.clone(),
             Piece::Placeholder(f) => fill(f),
         };
-        let run = |part: &Part| match part {
+        let run = |part: &Part<E>| match part {
             Part::Plain(Piece::Text(t)) => Inline::Text(t.clone()),
             Part::Plain(Piece::Placeholder(f)) => Inline::Value(fill(f)),
             Part::Term(t) => Inline::Term(t.clone()),
+            Part::Link { text, answer } => Inline::Link { text: text.clone(), answer: answer.clone() },
             Part::Code(list) => Inline::Code(list.iter().map(text).collect()),
             Part::Command(list) => Inline::Command(list.iter().map(text).collect()),
         };
@@ -177,49 +220,43 @@ impl Markup {
     }
 
     /// Renders all paragraphs as one text. The page shows the line feed between two as a space.
-    pub fn line(&self, fill: &dyn Fn(&Program) -> String) -> Line {
+    pub fn line(&self, fill: &dyn Fn(&E) -> String) -> Line {
         let lines = self.paragraphs(fill);
         lines.join(&Inline::Text("\n".to_owned()))
     }
 }
 
-/// Parses a text that has no placeholders, such as the note of an answer. A link to another answer,
-/// `[text](answer:NAME)`, becomes its text.
-///
-/// # Errors
-/// Those of [`Markup::parse`].
-pub fn prose(mut text: &str) -> Result<Line, String> {
-    let mut unlinked = String::new();
-    while let Some((before, target)) = text.split_once("](answer:") {
-        let ((before, label), (_, after)) =
-            before.rsplit_once('[').zip(target.split_once(')')).ok_or("a link is incomplete")?;
-        unlinked.extend([before, label]);
-        text = after;
+impl Markup {
+    /// Renders a text that has no placeholders, such as the note of a step. Braces stay as they are.
+    pub fn literal(&self) -> Vec<Line> {
+        self.paragraphs(&|source| format!("{{{source}}}"))
     }
-    Ok(Markup::parse(&(unlinked + text))?.line(&|braced| format!("{{{}}}", braced.source())))
 }
 
 /// A command, a key or a number, in which placeholders are the only markup.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Template(Vec<Piece>);
+pub struct Template<E = String> {
+    source: String,
+    pieces: Vec<Piece<E>>,
+}
 
-impl Template {
+impl<E: Expression> Template<E> {
     /// Parses a template. Fails on an unclosed brace or an invalid expression.
-    pub fn parse(text: &str) -> Result<Template, String> {
-        Ok(Template(pieces(text.trim(), &[])?.0))
+    pub fn parse(text: &str) -> Result<Template<E>, String> {
+        Ok(Template { source: text.to_owned(), pieces: pieces(text.trim(), |_| false)?.0 })
     }
 
     /// Returns the placeholder expressions.
-    pub fn placeholders(&self) -> impl Iterator<Item = &Program> {
-        self.0.iter().filter_map(Piece::placeholder)
+    pub fn placeholders(&self) -> impl Iterator<Item = &E> {
+        self.pieces.iter().filter_map(Piece::placeholder)
     }
 
     /// Substitutes the placeholders.
     ///
     /// # Errors
     /// Names the first for which `value` has none.
-    pub fn fill(&self, value: impl Fn(&Program) -> Option<String>) -> Result<String, String> {
-        let text = self.0.iter().map(|piece| match piece {
+    pub fn fill(&self, value: impl Fn(&E) -> Option<String>) -> Result<String, String> {
+        let text = self.pieces.iter().map(|piece| match piece {
             Piece::Text(text) => Ok(text.clone()),
             Piece::Placeholder(p) => value(p).ok_or_else(|| format!("{{{}}} has no value", p.source())),
         });
@@ -227,35 +264,44 @@ impl Template {
     }
 }
 
-/// A text in all three languages.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Text {
-    pub en: Markup,
-    pub ko: Markup,
-    pub ja: Markup,
-}
-
-impl Text {
-    pub fn get(&self, lang: Lang) -> &Markup {
-        match lang {
-            Lang::En => &self.en,
-            Lang::Ko => &self.ko,
-            Lang::Ja => &self.ja,
+impl Template {
+    /// Returns the template that stands for exactly this text, by escaping the braces that would start a placeholder.
+    pub fn literal(text: &str) -> Template {
+        let escape = |(at, c)| match starts_placeholder(&text[..at], &text[at..]) {
+            true => r#"{string("{")}"#.to_owned(),
+            false => String::from(c),
+        };
+        Template {
+            source: text.char_indices().map(escape).collect(),
+            pieces: vec![Piece::Text(text.to_owned())],
         }
     }
-
-    /// Returns the placeholder expressions of all languages.
-    pub fn placeholders(&self) -> impl Iterator<Item = &Program> {
-        self.en.placeholders().chain(self.ko.placeholders()).chain(self.ja.placeholders())
-    }
 }
+
+macro_rules! written_as_source {
+    ($($type:ident),*) => {$(
+        impl<E> Serialize for $type<E> {
+            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                serializer.serialize_str(&self.source)
+            }
+        }
+
+        impl<'de, E: Expression> Deserialize<'de> for $type<E> {
+            fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                $type::parse(&Scalar::deserialize(deserializer)?.0).map_err(Error::custom)
+            }
+        }
+    )*};
+}
+
+written_as_source!(Markup, Template);
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
     fn line(text: &str) -> Line {
-        Markup::parse(text).unwrap().line(&|p| format!("<{}>", p.source()))
+        <Markup>::parse(text).unwrap().line(&|source| format!("<{source}>"))
     }
 
     #[test]
@@ -271,7 +317,7 @@ mod tests {
         assert_eq!(line("`get --rev={was.x}`"), [code("get --rev=<was.x>")]);
         assert_eq!(line("{key(\"a}`\").version}"), [value("<key(\"a}`\").version>")]);
         assert_eq!(line("`'{\"a\":{}}' {.data}`"), [code("'{\"a\":{}}' {.data}")]);
-        assert_eq!(Markup::parse("a\nb\n\nc").unwrap().paragraphs(&|_| String::new()).len(), 2);
+        assert_eq!(<Markup>::parse("a\nb\n\nc").unwrap().paragraphs(&|_| String::new()).len(), 2);
     }
 
     #[test]
@@ -292,21 +338,21 @@ mod tests {
     }
 
     #[test]
-    fn prose_keeps_braces_and_the_text_of_a_link() {
+    fn a_note_keeps_its_braces_and_links_only_to_answers() {
+        let link = Inline::Link { text: "b".into(), answer: "x-1".into() };
         let expected = [
-            Inline::Text("[a] b, c ".into()),
-            Inline::Term("d".into()),
-            Inline::Text(" ".into()),
+            Inline::Text("[a] ".into()),
+            link,
+            Inline::Text(" [c](d) ".into()),
             Inline::Code("{end}".into()),
         ];
-        assert_eq!(prose("[a] [b](answer:x), [c](answer:y) *d* `{end}`").unwrap(), expected);
-        assert!(prose("[a](answer:x").is_err());
+        assert_eq!(Markup::parse("[a] [b](answer:x-1) [c](d) `{end}`").unwrap().literal(), [expected]);
     }
 
     #[test]
     fn rejects_unclosed_markup() {
-        for text in ["a `b", "a *b", "{revision", "{a b}", "`{key(}`", "```\nls\n\nb"] {
-            assert!(Markup::parse(text).is_err(), "{text}");
+        for text in ["a `b", "a *b", "{revision", "```\nls\n\nb"] {
+            assert!(<Markup>::parse(text).is_err(), "{text}");
         }
     }
 }
