@@ -21,7 +21,8 @@ for (const { id, output, failure } of ANSWERS.filter(({ scenario }) => scenario)
       await app.expectVisible(".evidence");
     }
     const screen = (await app.terminal()).replace(/\s/g, "");
-    for (const command of output.flat()) expect(screen).toContain(command.output.join("").replace(/\s/g, ""));
+    for (const command of output.flatMap(({ commands }) => commands))
+      expect(screen).toContain(command.output.join("").replace(/\s/g, ""));
   });
 }
 

@@ -41,11 +41,13 @@ test("no Markdown is left unrendered, as emphasis beside Korean or Japanese punc
 
 test("HTML in a text or an output is escaped, and a link to a missing answer fails the build", () => {
   const build = (text: string) => {
-    const output = secrets.output.map(() => [{ command: text, output: [text] }]);
+    const note = [[{ Text: text }, { Code: text }]];
+    const step = { note: { en: note, ko: note, ja: note }, commands: [{ command: text, output: [text] }] };
+    const output = secrets.output.map(() => step);
     const answers = [{ ...secrets, output, related: [], advice: { en: text, ko: text, ja: text } }, ...sources.answers];
     return buildCatalog({ ...sources, answers }, "en").answers[0].html;
   };
-  assert.equal(build("<img>").split("&lt;img&gt;").length - 1, 5);
+  assert.equal(build("<img>").split("&lt;img&gt;").length - 1, 9);
   assert.throws(() => build("[a](answer:missing)"), /unknown answer missing/);
 });
 

@@ -5,7 +5,7 @@ import { Eta } from "eta";
 import MarkdownIt from "markdown-it";
 import { ETCD, KUBERNETES } from "../js/generated/protocol";
 import { ILLUSTRATED, type Lang, type Lesson } from "../js/learn/catalog";
-import { type AnswerFile, type LessonFile, type Sources, readLocale } from "./sources";
+import { type AnswerFile, type Inline, type LessonFile, type Sources, readLocale } from "./sources";
 
 // A page of the site, an answer's cluster or a lesson. The names are the application's URL parameters.
 export type Destination = "learn" | "answer" | "lesson";
@@ -86,6 +86,16 @@ export class Renderer {
   inline = (text: string) => this.markdown.renderInline(text);
   block = (text: string) => this.markdown.render(text);
   escape = (text: string) => this.markdown.utils.escapeHtml(text);
+
+  // Returns the HTML of a paragraph of a step's text.
+  line(runs: Inline[]): string {
+    const html = ({ Text, Term, Code, Command, Value, Link }: Inline) => {
+      if (Link) return `<a ${this.link("learn", this.answer(Link.answer).id)}>${this.escape(Link.text)}</a>`;
+      if (Term) return `<em>${this.escape(Term)}</em>`;
+      return Text ? this.escape(Text) : `<code>${this.escape(Code ?? Command ?? Value ?? "")}</code>`;
+    };
+    return runs.map(html).join("");
+  }
 
   // Returns the HTML of a text, with each of `words` inside a `tag`.
   marked(text: string, words: string[], tag: string): string {

@@ -8,10 +8,15 @@ import { readIllustrated } from "./illustrated/sources";
 
 export type Text = Record<Lang, string>;
 
+// A run of a step's text, as the engine has parsed it: `protocol::lesson::Inline`.
+export type Inline = Partial<Record<"Text" | "Code" | "Command" | "Term" | "Value", string>> & {
+  Link?: { text: string; answer: string };
+};
+
 export interface AnswerFile {
   id: string;
-  // The commands of each step of the scenario, from NN-NAME.output.json.
-  output: { command: string; output: string[] }[][];
+  // The paragraphs of the note and the commands of each step of the scenario, from NN-NAME.output.json.
+  output: { note: Record<Lang, Inline[][]> | null; commands: { command: string; output: string[] }[] }[];
   track: string;
   question: Text;
   verdict: Text;
@@ -64,10 +69,7 @@ function readAnswer(path: string): AnswerFile {
   for (const text of texts.filter((text) => text !== undefined))
     check(String(Object.keys(text)) === String(LANGUAGES), `expected ${LANGUAGES} in ${JSON.stringify(text)}`);
   const output: AnswerFile["output"] = scenario ? JSON.parse(read(path.replace(/yaml$/, "output.json"))) : [];
-  const printed = output
-    .flat()
-    .flatMap((command) => command.output)
-    .join("\n");
+  const printed = output.flatMap(({ commands }) => commands.flatMap((command) => command.output)).join("\n");
   for (const mark of file.marks ?? []) check(printed.includes(mark), `no command prints the mark ${mark}`);
   return { ...file, id: path.replace(/^.*\/\d+-|\.yaml$/g, ""), output };
 }

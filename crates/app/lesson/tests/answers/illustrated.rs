@@ -67,7 +67,7 @@ fn figures(article: &Json, is_encrypted: bool) -> Result<Value, String> {
     let row = summary!(post, Store).effect.row().expect("a row");
     let created = summary!(post, Respond);
     Ok(json!({
-        "commands": super::transcript(&read.commands),
+        "commands": Value::from_iter(read.commands.iter().map(|step| super::transcript(step))),
         "request": request(&post, &password),
         "admission": admission(&post),
         "key": {

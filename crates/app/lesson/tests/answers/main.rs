@@ -11,6 +11,7 @@ use lesson::scenario::Scenario;
 use libtest_mimic::{Arguments, Failed, Trial};
 use protocol::lesson::{Inline, Lang};
 use protocol::slides::Script;
+use script::{Markup, Text};
 use serde_json::{Value, json};
 use session::CommandRecord;
 use std::fs;
@@ -51,11 +52,15 @@ fn check(file: &Path) -> Result<(), Failed> {
     }
     let steps = scenario.play()?.commands;
     check_failure(&answer)?;
-    check_captions(&answer)?;
+    check_markup(&answer)?;
     if std::env::var_os("ETCDSCOPE_FULL").is_some() {
         check_presentation(text)?;
     }
-    check_committed(&file.with_extension("output.json"), &transcript(&steps))?;
+    let step = |(note, commands): (Option<&Text>, &Vec<_>)| {
+        let note = note.map(|note| note.languages.map(Markup::literal));
+        json!({"note": note, "commands": transcript(commands)})
+    };
+    check_committed(&file.with_extension("output.json"), &scenario.notes().zip(&steps).map(step).collect())?;
     check_recording(&answer, &steps.concat())
 }
 
@@ -67,25 +72,15 @@ fn check_presentation(scenario: String) -> Result<(), Failed> {
     failed.map_or(Ok(()), |slide| Err(format!("{slide:#?}").into()))
 }
 
-/// Checks that no slide shows markup, in any language. The notes are presented without their moves, which take long.
-fn check_captions(answer: &Json) -> Result<(), Failed> {
-    for (lang, code) in [(Lang::En, "en"), (Lang::Ko, "ko"), (Lang::Ja, "ja")] {
-        let text = |node: &Json, field: &str| node.str_at(&format!("{field}.{code}")).to_owned();
-        let step = |step| json!({"note": text(step, "note"), "moves": [{"sleep": "1s"}], "claims": ["true"]});
-        let steps: Vec<Value> = answer.items_at("scenario.steps").iter().map(step).collect();
-        let world = json!({"kube": false, "members": 1});
-        let scenario = json!({"world": world, "steps": steps, "evidence": {"view": "raft", "part": "logs"}});
-        let script = Script::Answer {
-            question: text(answer, "question"),
-            summary: format!("{} {}", text(answer, "verdict"), text(answer, "reason")),
-            scenario: json!({"scenario": scenario}).to_string(),
-        };
-        let deck = lesson::slides::deck(&script, lang).map_err(|refusal| format!("{code}: {refusal:?}"))?;
-        for caption in deck.slides.iter().map(|slide| &slide.caption) {
+/// Checks that the texts that slides show have no Markdown other than the markup of steps, in any language.
+fn check_markup(answer: &Json) -> Result<(), Failed> {
+    let notes = answer.items_at("scenario.steps").iter().filter_map(|step| step.get("note"));
+    for text in notes.chain(["question", "verdict", "reason"].iter().filter_map(|field| answer.get(field))) {
+        for lang in Lang::ALL {
             let has_markup = |text: &str| ["`", "*", "](", "<", "\\"].iter().any(|mark| text.contains(mark));
-            let mut runs = caption.text.iter().flatten().chain(&caption.lead);
-            if let Some(run) = runs.find(|run| matches!(run, Inline::Text(text) if has_markup(text))) {
-                return Err(format!("a slide shows markup: {run:?}").into());
+            let runs = Markup::parse(text.str_at(lang.tag()))?.literal().concat();
+            if let Some(run) = runs.iter().find(|run| matches!(run, Inline::Text(text) if has_markup(text))) {
+                return Err(format!("a slide would show markup: {run:?}").into());
             }
         }
     }
@@ -108,15 +103,15 @@ fn check_failure(answer: &Json) -> Result<(), Failed> {
         .map_err(|reason| format!("failure: {reason}").into())
 }
 
-/// Returns the commands of each step, with their lines of output.
-fn transcript(steps: &[Vec<CommandRecord>]) -> Value {
+/// Returns the commands of a step, with their lines of output.
+fn transcript(commands: &[CommandRecord]) -> Value {
     let command = |command: &CommandRecord| {
         let output = String::from_utf8_lossy(&command.output);
         let is_binary = output.contains(|c: char| c == '\u{fffd}' || c.is_control() && !c.is_whitespace());
         assert!(!is_binary, "a page cannot show the output of `{}`: {output:?}", command.line);
         json!({"command": command.line, "output": output.trim_end().lines().collect::<Vec<_>>()})
     };
-    steps.iter().map(|step| step.iter().map(command).collect::<Value>()).collect()
+    commands.iter().map(command).collect()
 }
 
 /// Compares an output with the committed file, which is written first if `ETCDSCOPE_GENERATE` is set.
