@@ -11,8 +11,7 @@ function answer(renderer: Renderer, file: AnswerFile): Answer {
   const { id, track, question, keywords, scenario, failure } = file;
   const prose = [...(scenario?.steps ?? []).map(({ note }) => note), file.figure?.table, file.limit, file.advice];
   const steps = scenario?.steps.map((step) => ({ ...step, note: step.note?.[lang] }));
-  const whole = scenario && JSON.stringify({ scenario: { ...scenario, steps } });
-  const untilFailure = failure && { ...scenario, steps: steps?.slice(0, failure.steps), evidence: failure.evidence };
+  const document = (until?: object) => scenario && JSON.stringify({ scenario: { ...scenario, steps, until } });
   return {
     kind: "answer",
     id,
@@ -24,8 +23,8 @@ function answer(renderer: Renderer, file: AnswerFile): Answer {
     body: plain(prose.map((text) => text?.[lang]).join(" ")),
     lessons: [file.lesson, ...(file.recaps ?? [])],
     html: renderer.render("article", { answer: file, level: 2 }),
-    scenario: untilFailure ? JSON.stringify({ scenario: untilFailure }) : whole,
-    repair: failure && whole,
+    scenario: document(failure),
+    repair: failure && document(),
   };
 }
 

@@ -24,7 +24,7 @@ export interface AnswerFile {
   keywords: Text;
   errors?: string[];
   scenario?: { steps: { note?: Text }[] };
-  failure?: { steps: number; evidence: object };
+  failure?: object;
   recording?: string;
   marks?: string[];
   figure?: { caption: Text; table?: Text; parts?: { value: string; label: Text; marked?: boolean }[] };

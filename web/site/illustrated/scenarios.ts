@@ -9,9 +9,7 @@ export const partName = ({ id }: Section, run: RunName) => (run === "default" ? 
 export function sectionScenarios({ scenario, encryption, sections }: Illustrated): Record<string, string> {
   const entry = (section: Section, run: RunName) => {
     const world = run === "default" ? scenario.world : { ...scenario.world, encryption };
-    const steps = scenario.steps.slice(0, section.steps ?? 1);
-    const document = { scenario: { ...scenario, world, steps, evidence: section.evidence } };
-    return [partName(section, run), JSON.stringify(document)];
+    return [partName(section, run), JSON.stringify({ scenario: { ...scenario, world, until: section.until } })];
   };
   return Object.fromEntries(sections.flatMap((section) => RUNS.map((run) => entry(section, run))));
 }

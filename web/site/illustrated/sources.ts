@@ -38,9 +38,8 @@ export type RunName = (typeof RUNS)[number];
 
 export interface Section {
   id: Exclude<keyof Run, "commands">;
-  // How many steps of the scenario the playground plays; by default one.
-  steps?: number;
-  evidence: object;
+  // How far the playground plays the scenario, and what it outlines then.
+  until: object;
   title: Text;
   text: Text;
 }

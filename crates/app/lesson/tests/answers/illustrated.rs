@@ -39,10 +39,7 @@ pub fn play(text: &str) -> Result<Value, String> {
 /// Returns the scenario that a section opens, as `web/site/illustrated/scenarios.ts` does.
 fn scenario(article: &Json, section: &Json, is_encrypted: bool) -> Result<Scenario, String> {
     let mut document = article.clone();
-    let count = section.get("steps").and_then(Json::as_int).unwrap_or(1) as usize;
-    let steps: Json = article.items_at("scenario.steps").iter().take(count).cloned().collect();
-    document.set_at("scenario.steps", steps);
-    document.set_at("scenario.evidence", section.get("evidence").ok_or("`evidence` is missing")?.clone());
+    document.set_at("scenario.until", section.get("until").ok_or("`until` is missing")?.clone());
     if is_encrypted {
         document.set_at("scenario.world.encryption", article.str_at("encryption"));
     }

@@ -90,13 +90,11 @@ fn check_markup(answer: &Json) -> Result<(), Failed> {
 /// Plays the scenario as far as its `failure`, where the playground opens it.
 fn check_failure(answer: &Json) -> Result<(), Failed> {
     let Some(failure) = answer.get("failure") else { return Ok(()) };
-    let steps = answer.items_at("scenario.steps");
-    let count = failure.get("steps").and_then(Json::as_int).filter(|n| (1..steps.len() as i64).contains(n));
-    let count = count.ok_or("`failure.steps` must leave a step for the repair")?;
+    if failure.get("steps").and_then(Json::as_int) >= Some(answer.items_at("scenario.steps").len() as i64) {
+        return Err("`failure.steps` must leave a step for the repair".into());
+    }
     let mut shortened = answer.clone();
-    shortened.set_at("scenario.steps", steps.iter().take(count as usize).cloned().collect::<Json>());
-    shortened
-        .set_at("scenario.evidence", failure.get("evidence").ok_or("`failure.evidence` is missing")?.clone());
+    shortened.set_at("scenario.until", failure.clone());
     Scenario::parse(&shortened.to_text())?
         .play()
         .map(drop)
