@@ -1,10 +1,10 @@
 //! Runs a lesson: passes the commands on to a session, and lets the learner's attempt observe them.
 
 use crate::attempt::Attempt;
-use crate::diagnostics::Rules;
+use crate::attempt::render::about;
 use crate::format::Lesson;
-use crate::render::about;
-use crate::variables::Variant;
+use crate::format::diagnostics::Rules;
+use crate::format::variables::Variant;
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
 use protocol::lesson::{Lang, LessonAction, LessonSummary};
@@ -100,8 +100,10 @@ impl LessonSession {
             Command::Input(input) if self.attempt.is_some() => {
                 match &input {
                     Input::Lesson(LessonAction::Select { selection, .. }) => {
-                        self.events
-                            .push(Event::Selected(crate::target::describe(selection.clone(), &self.session)));
+                        self.events.push(Event::Selected(crate::format::target::describe(
+                            selection.clone(),
+                            &self.session,
+                        )));
                     }
                     Input::Lesson(_) => {}
                     _ => self.session.handle(Command::Input(input.clone())),

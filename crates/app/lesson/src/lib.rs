@@ -12,49 +12,24 @@
 
 #![warn(missing_docs)]
 
-mod action;
-mod advice;
 mod attempt;
 pub mod check;
-mod check_offer;
-mod check_slips;
-mod diagnostics;
-mod evidence;
-mod expression;
 mod format;
-mod goal_changes;
-mod goal_context;
-mod goal_names;
-mod goal_raft;
-mod goal_requests;
-mod goal_scope;
+mod goal;
 pub mod grade;
-mod input_history;
 pub mod job;
-mod keep;
 mod lesson_session;
 pub mod live_scenario;
 pub mod moves;
-mod pace;
 mod player;
-mod progress;
-mod render;
-mod replay;
-pub mod result;
 pub mod scenario;
-mod sent_requests;
 pub mod slides;
-mod step_request;
-mod target;
-mod variables;
-mod view;
-pub mod vocabulary;
 mod worksheet;
 
 pub use attempt::Attempt;
-pub use diagnostics::Rules;
-pub use expression::{Expression, Move};
 pub use format::Lesson;
+pub use format::diagnostics::Rules;
+pub use format::variables::Variant;
+pub use goal::expression::{Expression, Move};
 pub use lesson_session::{LessonSession, summary};
 pub use player::Player;
-pub use variables::Variant;

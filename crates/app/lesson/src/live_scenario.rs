@@ -16,12 +16,12 @@
 //!
 //! `<<server>>` is the name of the selected API server. Terminal 1 is the position's terminal, and the only one.
 
-use crate::diagnostics::{Diagnostics, Node, Rules, to_value};
-use crate::expression::{Expression, Move};
-use crate::goal_context::GoalContext;
-use crate::goal_scope::GoalScope;
+use crate::format::diagnostics::{Diagnostics, Node, Rules, to_value};
+use crate::format::variables::{Variable, Variant, substitute};
+use crate::goal::context::GoalContext;
+use crate::goal::expression::{Expression, Move};
+use crate::goal::scope::GoalScope;
 use crate::moves::{Due, poll};
-use crate::variables::{Variable, Variant, substitute};
 use protocol::lesson::{Inline, Translated};
 use protocol::scenario::{Caption, MoveProgress, ScenarioId, ScenarioPosition, State, Turn};
 use script::{Fault, Number, Step, Text};

@@ -1,11 +1,10 @@
 //! What each move does: the inputs that it stands for in a cluster, and when it is complete.
 //!
-//! [`poll`] is the only player of moves. It never runs the cluster, so it can be resumed: a scenario in the page calls it
-//! in each frame, and [`crate::Player`] calls it in a loop.
+//! [`poll`] is the only player of moves. It never runs the cluster, so it can be resumed: a scenario in the page calls
+//! it in each frame, and [`crate::Player`] calls it in a loop.
 
-use crate::diagnostics::Node;
-use crate::expression::Move;
-use crate::goal_scope::{Verdict, judge_now};
+use crate::goal::expression::Move;
+use crate::goal::scope::{Verdict, judge_now};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use explain::views::raft::hold_rules;
 use predict::network::Network;
@@ -19,27 +18,6 @@ use sha2::{Digest, Sha256};
 
 /// The time in which a command must end, and by default a condition must hold.
 pub const TIMEOUT: Duration = Duration::seconds(600);
-const MAX_FSYNC: Duration = Duration::seconds(60);
-
-/// Checks a move outside the page's own scenarios.
-pub fn check(script: Move, node: &Node) -> Option<Move> {
-    match &script {
-        Move::Pause { .. } => node.report("is not a move here: only the page's own scenarios can pause"),
-        Move::Wait { wait, .. } if let Some(name) = crate::goal_names::history_name(wait) => {
-            node.get("wait").report(format!("can read only the cluster's current state, not {name}"))
-        }
-        Move::Fault(script::Fault::SlowDisk { fsync, .. }) if fsync.0 > MAX_FSYNC.0 => {
-            node.get("fsync").report(format!("must be a time such as 200ms, at most {MAX_FSYNC}"))
-        }
-        _ => {}
-    }
-    Some(script)
-}
-
-/// Like [`check`], for a list.
-pub fn check_all(moves: Vec<Move>, node: &Node) -> Vec<Move> {
-    node.convert(moves, check)
-}
 
 /// What a move needs next.
 pub enum Due {

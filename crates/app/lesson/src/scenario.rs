@@ -4,14 +4,14 @@
 //! output that the answer prints, and an input log from which the page builds the same cluster. A
 //! [`crate::live_scenario`] is played in the running cluster instead.
 
-use crate::diagnostics::{Diagnostics, Node, Rules, to_value};
-use crate::evidence::Evidence;
-use crate::expression::{Expression, Move};
 use crate::format;
-use crate::goal_context::GoalContext;
-use crate::goal_scope::{GoalScope, Verdict};
+use crate::format::diagnostics::{Diagnostics, Node, Rules, to_value};
+use crate::format::evidence::Evidence;
+use crate::format::moves::check_all;
+use crate::goal::context::GoalContext;
+use crate::goal::expression::{Expression, Move};
+use crate::goal::scope::{GoalScope, Verdict};
 use crate::lesson_session::LessonSession;
-use crate::moves::check_all;
 use crate::player::{BACKEND_PAUSE, Player};
 use collect::CollectTree;
 use protocol::Config;

@@ -3,14 +3,14 @@
 //! A worksheet has a blank for each value that differs between learners. The key has the values of one play of the
 //! solution, in the default variant.
 
-use crate::action::Kind;
-use crate::expression::Text;
+use crate::attempt::render::{about, describe, recap};
 use crate::format::StepSpec;
+use crate::format::action::Kind;
+use crate::format::target;
+use crate::format::variables::Variant;
+use crate::goal::expression::Text;
 use crate::lesson_session::parse;
 use crate::player::Player;
-use crate::render::{about, describe, recap};
-use crate::target;
-use crate::variables::Variant;
 use protocol::lesson::{self as page, Lang};
 use protocol::teach::Block;
 

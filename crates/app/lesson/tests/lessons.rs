@@ -57,7 +57,7 @@ fn main() -> ExitCode {
 fn check(text: &str, earlier: &[String]) -> Result<(), Failed> {
     let is_full = std::env::var_os("ETCDSCOPE_FULL").is_some();
     let check = if is_full { lesson::check::check } else { lesson::check::check_solutions };
-    let problems: Vec<_> = [check(text, Rules::Strict), lesson::vocabulary::check(text, earlier)]
+    let problems: Vec<_> = [check(text, Rules::Strict), lesson::check::vocabulary::check(text, earlier)]
         .concat()
         .iter()
         .map(ToString::to_string)

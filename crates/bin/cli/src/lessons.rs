@@ -31,7 +31,7 @@ fn check(files: &[String], rules: Rules) -> Result<bool, String> {
         let problems = text.as_ref().map(|text| {
             let mut problems = lesson::check::check(text, rules);
             if rules == Rules::Strict {
-                problems.extend(lesson::vocabulary::check(text, &files_before(file.as_ref())));
+                problems.extend(lesson::check::vocabulary::check(text, &files_before(file.as_ref())));
             }
             problems
         });

@@ -2,7 +2,7 @@
 
 use crate::running_cluster::RunningCluster;
 use cluster::World;
-use lesson::result::ResultFile;
+use lesson::grade::result::ResultFile;
 use lesson::scenario::{Playback, Scenario};
 use protocol::host::json::{PlainMessage, PlayedScenario, ScriptRequest, ScriptResult, Status, Transcript};
 use protocol::host::{self, Boot, Op};

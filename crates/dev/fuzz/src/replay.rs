@@ -6,7 +6,7 @@
 use crate::etcd;
 use crate::lesson::LESSON;
 use lesson::LessonSession;
-use lesson::result::{AttemptLog, ResultFile};
+use lesson::grade::result::{AttemptLog, ResultFile};
 use protocol::host::Boot;
 use protocol::lesson::Lang;
 use protocol::{Command, Input, REPLAY_VERSION};

@@ -3,24 +3,31 @@
 //! The order matters, because the digest seeds each learner's variant: the YAML is parsed, its digest is computed,
 //! `<<name>>` is substituted, and only then is it read into types.
 
+pub(crate) mod action;
+pub(crate) mod diagnostics;
+pub(crate) mod evidence;
+pub(crate) mod moves;
 mod strict;
+pub(crate) mod target;
+pub(crate) mod variables;
+pub(crate) mod view;
 
-use crate::action::{ActionSpec, Kind};
-use crate::diagnostics::{Diagnostics, Node, Rules, to_value};
-use crate::evidence::Evidence;
-use crate::expression::{Advice, Expression, Keep, Move, Predict, Text, View};
-use crate::moves::check_all;
-use crate::variables::{self, Variable, Variant};
-use crate::view::view;
+use crate::goal::expression::{Advice, Expression, Keep, Move, Predict, Text, View};
+use action::{ActionSpec, Kind};
 use apimachinery::json;
 use apimachinery::json::Json;
 use collect::CollectTree;
+use diagnostics::{Diagnostics, Node, Rules, to_value};
+use evidence::Evidence;
+use moves::check_all;
 use protocol::Config;
 use protocol::lesson::{self as page, Stop, Track};
 use protocol::teach::Problem;
 use script::{Duration, Exercise, ExerciseStep, Recap, World};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
+use variables::{Variable, Variant};
+use view::view;
 
 /// Maximum size of a lesson file, in bytes.
 pub const MAX_FILE_SIZE: usize = 1 << 20;
@@ -248,7 +255,7 @@ fn digest(lesson: &Json) -> String {
             None => Json::from(goal.str_at("cel").trim()),
         };
         let keep = step.items_at("keep").iter().map(|keep| json!({"keep": (condition(keep))}));
-        let actions = step.items_at("actions").iter().map(crate::action::graded);
+        let actions = step.items_at("actions").iter().map(action::graded);
         let challenge = step.get("challenge").filter(|value| **value == Json::Bool(true)).cloned();
         let goals: Json = actions
             .chain(step.items_at("goals").iter().map(condition))
@@ -277,7 +284,7 @@ fn read(json: &Json, variant: Variant, diagnostics: &Diagnostics) -> Option<Less
     }
     let mut variables = variables::parse(&root.get("variables"));
     for variable in &mut variables {
-        variable.value = variable.value_in(variant, json.str_at("id"), &digest);
+        variable.value = variable.value_in(variant, document["id"].as_str().unwrap_or_default(), &digest);
     }
     let document =
         variables::substitute(&root, &variables, &variables::expressions(&root, &variables), variant);

@@ -1,9 +1,9 @@
 //! The further rules for a built-in lesson or challenge.
 
+use super::action::{ActionSpec, Kind};
+use super::diagnostics::Node;
 use super::{Lesson, StepSpec};
-use crate::action::{ActionSpec, Kind};
-use crate::diagnostics::Node;
-use crate::expression::{Move, Predict, Text, UNKNOWN};
+use crate::goal::expression::{Move, Predict, Text, UNKNOWN};
 use protocol::lesson::{Inline, Track};
 
 /// The most steps of the tour or of an essential lesson.

@@ -2,16 +2,16 @@
 
 use super::snippet;
 use super::writer::{Writer, presses};
-use crate::action::Kind;
 use crate::attempt::Attempt;
-use crate::evidence::view_of;
-use crate::expression::Move;
+use crate::attempt::progress::{self, has_failed, is_command_of};
+use crate::attempt::render::{about, recap};
 use crate::format::StepSpec;
+use crate::format::action::Kind;
+use crate::format::evidence::view_of;
+use crate::format::target;
+use crate::goal::expression::Move;
 use crate::lesson_session::LessonSession;
 use crate::player::{Player, position};
-use crate::progress::{self, has_failed, is_command_of};
-use crate::render::{about, recap};
-use crate::target;
 use protocol::host::Boot;
 use protocol::lesson::{self as page, ActionStatus, Evidence, Lang, Line, ViewSelection};
 use protocol::slides::{Caption, Deck, Failure, Placement, Refusal, Solution, Source};

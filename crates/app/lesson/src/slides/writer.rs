@@ -1,7 +1,7 @@
 //! Collects slides while a player works through a script.
 
 use super::snippet;
-use crate::expression::Move;
+use crate::goal::expression::Move;
 use crate::player::Player;
 use protocol::Input;
 use protocol::host::Boot;

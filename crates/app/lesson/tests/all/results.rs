@@ -3,7 +3,7 @@
 use crate::scripted;
 use gradebook::{Gradebook, Graded};
 use lesson::grade::grade;
-use lesson::result::ResultFile;
+use lesson::grade::result::ResultFile;
 use lesson::{Move, Player, Rules, Variant};
 use protocol::lesson::{Inline, Lang, LessonAction};
 use protocol::query::{LessonQuery, PathQuery, SubscriptionId};

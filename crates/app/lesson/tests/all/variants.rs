@@ -1,7 +1,7 @@
 //! Variables: each learner's values, their checking and grading, and how they are printed.
 
 use crate::results::assigned;
-use lesson::result::ResultFile;
+use lesson::grade::result::ResultFile;
 use lesson::{Lesson, Player, Rules, Variant};
 use protocol::lesson::{Inline, Lang};
 use protocol::teach::{Block, Job, JobResult, MarkingSchemes, Work};

@@ -1,6 +1,6 @@
 //! The replay version changes with the simulation's behaviour, and files of other versions are refused by name.
 
-use lesson::result::ResultFile;
+use lesson::grade::result::ResultFile;
 use lesson::{Lesson, Player};
 use protocol::REPLAY_VERSION;
 use protocol::host::Boot;

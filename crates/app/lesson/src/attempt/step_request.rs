@@ -1,8 +1,8 @@
 //! Decides which request a step is about, so that a later command does not replace it on screen.
 
-use crate::action::{ActionSpec, Kind};
 use crate::format::StepSpec;
-use crate::target::Target;
+use crate::format::action::{ActionSpec, Kind};
+use crate::format::target::Target;
 use protocol::TraceId;
 use session::Session;
 use std::collections::BTreeSet;

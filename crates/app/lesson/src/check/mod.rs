@@ -1,19 +1,23 @@
 //! Validates a lesson file by playing its actions, its solution, its alternatives, its wrong answers and some variants.
 
-use crate::action;
-use crate::advice;
-use crate::check_offer::{self, Finding, stuck};
-use crate::check_slips::{self, Slip};
-use crate::diagnostics::{Diagnostics, Rules};
+mod offer;
+mod slips;
+pub mod vocabulary;
+
+use crate::attempt::advice;
+use crate::format::action;
+use crate::format::diagnostics::{Diagnostics, Rules};
+use crate::format::variables::{Kind, Variable, Variant};
 use crate::format::{Branch, Lesson, Obstacle, StepSpec};
+use crate::grade::replay::Replayer;
 use crate::lesson_session::LessonSession;
-use crate::pace::{FIRST_READING, Pace, READING};
 use crate::player::Player;
-use crate::replay::Replayer;
-use crate::variables::{Kind, Variable, Variant};
+use crate::player::pace::{FIRST_READING, Pace, READING};
 use indexmap::IndexSet;
+use offer::{Finding, stuck};
 use protocol::lesson::Lang;
 use protocol::teach::{Problem, ProblemKind, Warning, exercises};
+use slips::Slip;
 use std::collections::BTreeSet;
 
 /// How long a learner who does nothing is given, in virtual nanoseconds.
@@ -61,13 +65,13 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
         }
     };
     for command in &player.engine.failed_setup {
-        problems.warn("setup", Warning::SetupFailed, check_offer::describe_failure(command));
+        problems.warn("setup", Warning::SetupFailed, offer::describe_failure(command));
     }
     let mut idle_goals = BTreeSet::new();
     let is_solved = play_steps(lesson, &mut player, &mut idle_goals, &problems);
     if is_solved {
         check_references(lesson, &player, &problems);
-        check_slips::check_echo(text, &player, &problems);
+        slips::check_echo(text, &player, &problems);
     }
     let is_full_strict = rules == Rules::Strict && depth == Depth::Full;
     if is_solved && depth == Depth::Full && (lesson.has_challenge() || is_full_strict) {
@@ -106,7 +110,7 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
         check_variants(lesson, text, player, &problems);
     }
     if is_full_strict && !problems.has_errors() {
-        Slip::ALL.into_iter().for_each(|slip| check_slips::check(text, slip, &problems));
+        Slip::ALL.into_iter().for_each(|slip| slips::check(text, slip, &problems));
     }
     problems.into_list()
 }
@@ -202,7 +206,7 @@ fn play_steps(
         problems.add(&path, pace.describe(lesson.has_challenge(), &message), kind)
     };
     for (index, step) in lesson.steps.iter().enumerate() {
-        check_offer::check_start(index, player).map_err(Finding::from).unwrap_or_else(report);
+        offer::check_start(index, player).map_err(Finding::from).unwrap_or_else(report);
         if step.is_challenge {
             let is_first = !lesson.steps[..index].iter().any(|earlier| earlier.is_challenge);
             player.pause(if is_first { FIRST_READING } else { READING });
@@ -224,7 +228,7 @@ fn play_steps(
                 return false;
             }
         }
-        check_offer::check_result(player, index, problems.is_strict())
+        offer::check_result(player, index, problems.is_strict())
             .map_err(Finding::from)
             .unwrap_or_else(report);
     }
@@ -240,14 +244,14 @@ fn play_solution(
 ) -> Result<(), Finding> {
     let at = |field: &str| format!("steps[{index}].{field}");
     if !step.solution_is_whole {
-        check_offer::play_step(step, index, player, problems)?;
+        offer::play_step(step, index, player, problems)?;
     }
     if player.is_at(index) || step.solution_is_whole {
         player.play_step(index, &step.solution).map_err(|reason| (at("solution"), reason))?;
     }
     let current = player.engine.attempt().and_then(|attempt| attempt.current());
     let Some((_, state)) = current.filter(|_| player.is_at(index)) else { return Ok(()) };
-    let reason = check_offer::reason_unmet(player);
+    let reason = offer::reason_unmet(player);
     let (path, kind, message) =
         match (state.keep.iter().position(|keep| keep.is_broken()), state.next_action()) {
             (Some(n), _) => {
@@ -356,7 +360,7 @@ fn play_branch(text: &str, branch: &Branch, is_wrong: bool) -> Result<Player, St
         ),
     };
     let verdict = match (is_wrong, ended) {
-        (false, true) => check_offer::check_claims(&player, branch.step).map_err(|(_, reason)| reason),
+        (false, true) => offer::check_claims(&player, branch.step).map_err(|(_, reason)| reason),
         (false, false) => Err(stuck(&player)),
         (true, true) => Err("was accepted".to_owned()),
         (true, false) if is_expected => Ok(()),

@@ -1,11 +1,10 @@
 //! Checks the `stage` of a step or an action, which names the view to open.
 
-use crate::diagnostics::Node;
-use crate::expression::View;
+use super::diagnostics::Node;
+use crate::goal::expression::View;
 use protocol::ViewKind;
 use protocol::lesson::{OverviewTab, ViewTab, tabs};
-use protocol::sizing::Parameter;
-use script::{Name, tab_named};
+use script::{Name, Sizing, tab_named};
 
 /// Returns the tab that a view has under `name`, which can be empty.
 pub fn tab(name: &str, view: Option<ViewKind>, node: &Node) -> Option<ViewTab> {
@@ -44,7 +43,7 @@ pub fn view(view: Option<View>, node: &Node) -> Option<View> {
         _ => {}
     }
     if let (Some(sizing), node) = (&view.sizing, node.get("sizing")) {
-        node.allow_fields(&[&["tier", "watch-cache"][..], &Parameter::ALL.map(Parameter::name)].concat());
+        node.allow_fields(&Sizing::fields());
         _ = sizing.parameters().map_err(|error| node.get(error.0.name()).report(error.to_string()));
     }
     Some(view)

@@ -3,9 +3,9 @@
 //! Under the replay version that recorded them, each input enters at its event, and the replay is exact. Another
 //! version numbers its events differently, so there the inputs enter in the same order at the same virtual times.
 
+use super::result::{AttemptLog, claims};
+use crate::format::variables::Variant;
 use crate::lesson_session::LessonSession;
-use crate::result::{AttemptLog, claims};
-use crate::variables::Variant;
 use protocol::lesson::LessonAction;
 use protocol::teach::Claim;
 use protocol::{Command, Input};

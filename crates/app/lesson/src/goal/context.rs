@@ -1,8 +1,8 @@
 //! The history of an attempt, which a lesson's expressions can read: requests, changes, commands and answers.
 
-use crate::goal_changes::Changes;
-use crate::goal_requests::{Requests, Senders};
-use crate::sent_requests;
+use super::changes::Changes;
+use super::requests::{Requests, Senders};
+use super::sent_requests;
 use cel::Value;
 use protocol::lesson::SentRequest;
 use session::{CommandRecord, Session};

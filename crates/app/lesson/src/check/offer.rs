@@ -1,14 +1,14 @@
 //! Plays a step as the page offers it, one action at a time, and checks each action on the way.
 
-use crate::action::{ActionSpec, Kind, Mistake};
 use crate::attempt::Attempt;
-use crate::diagnostics::Diagnostics;
-use crate::expression::View;
+use crate::attempt::progress::{self, has_failed, is_command_of};
 use crate::format::StepSpec;
-use crate::goal_scope::{GoalScope, Verdict};
-use crate::pace::READING;
+use crate::format::action::{ActionSpec, Kind, Mistake};
+use crate::format::diagnostics::Diagnostics;
+use crate::goal::expression::View;
+use crate::goal::scope::{GoalScope, Verdict};
+use crate::player::pace::READING;
 use crate::player::{Player, is_broken};
-use crate::progress::{self, has_failed, is_command_of};
 use collect::CollectTree;
 use protocol::lesson::{EvidenceMark, Lang, Reading, Selection};
 use protocol::teach::{ProblemKind, Warning};
@@ -241,7 +241,7 @@ pub fn check_start(index: usize, player: &Player) -> Result<(), (String, String)
     if attempt.steps[index].is_broken() {
         return Err((format!("steps[{index}].keep"), format!("at the start, {}", reason_unmet(player))));
     }
-    if let Some(n) = crate::advice::due(&step.advice, &attempt.scope(session)) {
+    if let Some(n) = crate::attempt::advice::due(&step.advice, &attempt.scope(session)) {
         return Err((
             format!("steps[{index}].advice[{n}]"),
             "is shown before the learner has done anything".into(),

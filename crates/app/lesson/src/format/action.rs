@@ -1,10 +1,10 @@
 //! The `actions` and `goals` of a step, in one form.
 
-use crate::diagnostics::Node;
-use crate::expression::{Expression, Move, Template, Text, View};
-use crate::moves;
-use crate::target::Target;
-use crate::view::view;
+use super::diagnostics::Node;
+use super::moves;
+use super::target::Target;
+use super::view::view;
+use crate::goal::expression::{Expression, Move, Template, Text, View};
 use apimachinery::json::Json;
 use protocol::TermId;
 use protocol::lesson::SentRequest;

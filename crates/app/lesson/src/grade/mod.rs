@@ -5,18 +5,21 @@
 //!
 //! An assignment's variant is not taken from the file either: it is drawn again for the name in the result.
 
-use crate::action::ActionSpec;
-use crate::expression::Text;
+pub(crate) mod replay;
+pub mod result;
+
+use crate::attempt::render::{about, describe};
 use crate::format::Lesson;
+use crate::format::action::ActionSpec;
+use crate::format::variables::Variant;
+use crate::goal::expression::Text;
 use crate::lesson_session::parse;
-use crate::render::{about, describe};
-use crate::replay::{Replayer, is_action};
-use crate::result::{AttemptLog, LessonVersion, ResultFile};
-use crate::variables::Variant;
 use indexmap::IndexSet;
 use protocol::lesson::{self as page, ActionStatus, KeepStatus, Lang, LessonAction, Reading};
 use protocol::teach::{Claim, Grade, MarkingSchemes, Marks, Outline, Replay, StepOutline, Work, exercise_id};
 use protocol::{Input, REPLAY_VERSION};
+use replay::{Replayer, is_action};
+use result::{AttemptLog, LessonVersion, ResultFile};
 use session::share_link::{self, Run};
 use sha2::{Digest, Sha256};
 

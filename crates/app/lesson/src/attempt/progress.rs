@@ -1,10 +1,10 @@
 //! Decides whether one action is met, and says why a try did not meet it.
 
-use crate::action::{ActionSpec, Kind, Mistake, OfferedCommand, is_same_line};
-use crate::expression::Expression;
-use crate::goal_scope::{GoalScope, Verdict};
-use crate::sent_requests;
-use crate::target::{self, Target};
+use crate::format::action::{ActionSpec, Kind, Mistake, OfferedCommand, is_same_line};
+use crate::format::target::{self, Target};
+use crate::goal::expression::Expression;
+use crate::goal::scope::{GoalScope, Verdict};
+use crate::goal::sent_requests;
 use cel::Value;
 use collect::CollectTree;
 use protocol::lesson::{Miss, Selection, SentRequest, TimelinePosition};

@@ -3,9 +3,9 @@
 //! A broken condition is traced to the last input that changed the cluster. The learner can then go back to just before
 //! that input, instead of starting again.
 
-use crate::expression::Keep;
-use crate::goal_names::reads_store;
-use crate::goal_scope::{GoalScope, Verdict};
+use crate::goal::expression::Keep;
+use crate::goal::names::reads_store;
+use crate::goal::scope::{GoalScope, Verdict};
 use protocol::Input;
 use protocol::lesson::TimelinePosition;
 

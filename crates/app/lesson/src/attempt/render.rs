@@ -1,14 +1,14 @@
 //! Renders an attempt for the lesson panel. Nothing that is still to be revealed leaves the engine.
 
-use crate::action::{ActionSpec, Kind};
-use crate::advice;
-use crate::attempt::{Attempt, StepState};
-use crate::expression::{Expression, Keep, Markup, Move, Predict, Text, UNKNOWN};
+use super::advice;
+use super::keep::KeepState;
+use super::progress::{self, Placeholders};
+use super::{Attempt, StepState};
+use crate::format::action::{ActionSpec, Kind};
+use crate::format::target;
 use crate::format::{Lesson, StepSpec};
-use crate::goal_scope::{GoalScope, Verdict};
-use crate::keep::KeepState;
-use crate::progress::{self, Placeholders};
-use crate::target;
+use crate::goal::expression::{Expression, Keep, Markup, Move, Predict, Text, UNKNOWN};
+use crate::goal::scope::{GoalScope, Verdict};
 use protocol::Input;
 use protocol::lesson::{
     self as page, ActionKind, ActionStatus, Help, KeepStatus, Lang, LessonAction, Line, Miss, Reading,
@@ -221,7 +221,7 @@ impl StepRenderer<'_> {
     fn offers(&self, line: &str) -> bool {
         self.step.actions.iter().zip(&self.state.actions).any(|(action, state)| {
             let Kind::Run(run) = &action.kind else { return false };
-            state.line(run).is_ok_and(|own| crate::action::is_same_line(&own, line))
+            state.line(run).is_ok_and(|own| crate::format::action::is_same_line(&own, line))
         })
     }
 

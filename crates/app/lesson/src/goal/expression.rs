@@ -1,6 +1,6 @@
 //! The engine's expressions, and the types of the file format with them.
 
-use crate::goal_names::undefined_name;
+use super::names::undefined_name;
 use cel::Program;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -18,7 +18,7 @@ pub type Advice = script::Advice<Expression>;
 /// Shown for a placeholder that has no value.
 pub const UNKNOWN: &str = "?";
 
-/// A parsed CEL expression that uses only the names of [`crate::goal_names`].
+/// A parsed CEL expression that uses only the names of [`crate::goal::names`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Expression(Program);
 

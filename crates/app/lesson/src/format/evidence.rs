@@ -1,10 +1,10 @@
 //! The `evidence` of a step: what the page outlines once the step is complete.
 
-use crate::diagnostics::Node;
-use crate::expression::{Expression, Template};
-use crate::goal_scope::GoalScope;
-use crate::target::Target;
-use crate::view::tab;
+use super::diagnostics::Node;
+use super::target::Target;
+use super::view::tab;
+use crate::goal::expression::{Expression, Template};
+use crate::goal::scope::GoalScope;
 use protocol::lesson::{self as page, EvidenceMark, Part, SelectionKind, ViewSelection};
 use protocol::{TermId, ViewKind};
 

@@ -4,14 +4,14 @@
 //! action that is unavailable. In that case the learner starts again and leaves that slip out, so that the later steps
 //! are played too.
 
-use crate::action::{Kind, is_same_line};
+use super::offer::{check_request, check_result, stuck};
 use crate::attempt::Attempt;
-use crate::check_offer::{check_request, check_result, stuck};
-use crate::diagnostics::Diagnostics;
-use crate::expression::Move;
+use crate::attempt::progress::has_failed;
+use crate::format::action::{Kind, is_same_line};
+use crate::format::diagnostics::Diagnostics;
+use crate::goal::expression::Move;
+use crate::grade::result::claims;
 use crate::player::{Player, STEP_TIMEOUT, is_broken, position};
-use crate::progress::has_failed;
-use crate::result::claims;
 use protocol::lesson::{Lang, Miss};
 use protocol::teach::Warning;
 use script::Number;

@@ -4,14 +4,14 @@
 //! following ones, may then use it. Only English prose is checked: code is what a program prints, and Korean and
 //! Japanese have no boundaries between a term and the words that contain it.
 
-use crate::diagnostics::{Diagnostics, Rules};
-use crate::expression::Text;
+use crate::format::diagnostics::{Diagnostics, Rules};
 use crate::format::{Lesson, StepSpec};
+use crate::goal::expression::Text;
 use apimachinery::json::Json;
 use protocol::lesson::Inline;
 use protocol::teach::Problem;
 
-const GLOSSARY: &str = include_str!("../../../../static/glossary/en.json");
+const GLOSSARY: &str = include_str!("../../../../../static/glossary/en.json");
 
 /// The terms that someone who uses kubectl knows, or that are also everyday words.
 const KNOWN: [&str; 12] = [

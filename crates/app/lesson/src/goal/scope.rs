@@ -1,15 +1,15 @@
 //! The variables and functions of a lesson's expressions, and the judgement of a condition.
 
-use crate::expression::Template;
-use crate::goal_context::GoalContext;
-use crate::goal_names::STORE_NAMES;
-use crate::goal_raft;
+use super::context::GoalContext;
+use super::expression::Template;
+use super::names::STORE_NAMES;
+use super::raft;
 use cel::{EvalError, Program, Scope, Value};
 use protocol::query::DataSource;
 use session::Session;
 use std::cell::Cell;
 
-/// Judges a condition without a [`history_name`](crate::goal_names::history_name).
+/// Judges a condition without a [`history_name`](crate::goal::names::history_name).
 pub fn judge_now(condition: &Program, session: &Session) -> Verdict {
     let context = &GoalContext::new(&Default::default(), session);
     GoalScope { session, context }.judge(condition)
@@ -133,7 +133,7 @@ impl Scope for GoalScope<'_> {
                 let leader = self.session.probe().members().into_iter().find(|m| m.role == "leader");
                 leader.map(|m| m.name).unwrap_or_default().as_str().into()
             }
-            "raft" => goal_raft::raft(self.session),
+            "raft" => raft::raft(self.session),
             "running_commands" => Value::list(self.session.running_commands().iter().map(|command| {
                 let terminal = Value::Int(command.terminal.unwrap_or(0).into());
                 Value::map([("terminal", terminal), ("line", command.line.as_str().into())])
@@ -194,7 +194,7 @@ impl Scope for GoalScope<'_> {
                 let unused = names.find(|name| !keys.iter().any(|key| key.ends_with(&format!("/{name}"))));
                 Ok(unused.expect("there are more names than keys").as_str().into())
             }
-            ("pending", [Value::Text(key)]) => Ok(goal_raft::pending(session, key)),
+            ("pending", [Value::Text(key)]) => Ok(raft::pending(session, key)),
             ("recovering", rest) => {
                 let (name, cluster) = (server(rest)?, session.probe().cluster(server(rest)?));
                 match name.filter(|name| cluster.apiservers.iter().all(|other| other.process.name != *name)) {

@@ -1,14 +1,16 @@
 //! Plays a lesson's actions and moves in a new cluster, as a learner would.
 
-use crate::action::Kind;
+pub(crate) mod pace;
+
 use crate::attempt::Attempt;
-use crate::expression::Move;
+use crate::attempt::progress;
+use crate::format::action::Kind;
+use crate::format::variables::Variant;
+use crate::goal::expression::Move;
 use crate::lesson_session::{LessonSession, parse};
 use crate::moves::{Due, TIMEOUT, poll};
-use crate::pace::{Pace, READING};
-use crate::progress;
-use crate::variables::Variant;
 use indexmap::IndexSet;
+use pace::{Pace, READING};
 use protocol::lesson::{LessonAction, Selection};
 use protocol::scenario::MoveProgress;
 use protocol::{Command, Event, FaultFailure, Input};

@@ -6,20 +6,27 @@
 //! one of its keep conditions is broken.
 //! Evaluation is tied to simulation events, so a replay gives the same result however the host slices time.
 
-use crate::action::{ActionSpec, Kind};
-use crate::evidence::view_of;
+pub(crate) mod advice;
+pub(crate) mod input_history;
+pub(crate) mod keep;
+pub(crate) mod progress;
+pub(crate) mod render;
+pub(crate) mod step_request;
+
+use crate::format::action::{ActionSpec, Kind};
+use crate::format::evidence::view_of;
+use crate::format::target;
 use crate::format::{Lesson, StepSpec};
-use crate::goal_context::GoalContext;
-use crate::goal_scope::{GoalScope, Verdict};
-use crate::input_history::InputHistory;
-use crate::keep::KeepState;
-use crate::progress::{ActionState, Placeholders, Tries, capture, split};
-use crate::step_request::StepRequests;
-use crate::target;
+use crate::goal::context::GoalContext;
+use crate::goal::scope::{GoalScope, Verdict};
 use cel::Value;
+use input_history::InputHistory;
+use keep::KeepState;
+use progress::{ActionState, Placeholders, Tries, capture, split};
 use protocol::Input;
 use protocol::lesson::{Evidence, LessonAction, Miss, Selection, TimelinePosition, ViewSelection};
 use session::Session;
+use step_request::StepRequests;
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -107,7 +114,7 @@ impl StepState {
         // The whole range is the evidence, not the one byte that was clicked.
         let selection = match selected {
             Selection::Bytes { .. } | Selection::Page(_) => {
-                crate::progress::solution(action, scope).unwrap_or(selected)
+                crate::attempt::progress::solution(action, scope).unwrap_or(selected)
             }
             other => other,
         };
@@ -305,7 +312,7 @@ impl Attempt {
         let scope = GoalScope { session, context: &self.context };
         for (keep, state) in self.lesson.steps[index].keep.iter().zip(&mut self.steps[index].keep) {
             let has_held = state.has_held;
-            state.update(crate::keep::judge(keep, &scope), || match change {
+            state.update(crate::attempt::keep::judge(keep, &scope), || match change {
                 _ if !has_held => (Vec::new(), earlier),
                 Some(change) => change.clone(),
                 None => (Vec::new(), start),

@@ -4,7 +4,7 @@
 //! and expressions. A value is a function of the exercise's ID and digest, the learner's name and the variable's name.
 //! The named `expressions` are replaced in the same way, so that three translations need not repeat one.
 
-use crate::diagnostics::Node;
+use super::diagnostics::Node;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use protocol::lesson as page;
 use script::{Scalar, VariableKind};

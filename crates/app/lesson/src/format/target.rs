@@ -1,9 +1,9 @@
 //! What a find action accepts and what evidence names, and the selections in the cluster that match it.
 
-use crate::diagnostics::Node;
-use crate::expression::{Expression, Template};
-use crate::goal_changes;
-use crate::goal_scope::GoalScope;
+use super::diagnostics::Node;
+use crate::goal::changes;
+use crate::goal::expression::{Expression, Template};
+use crate::goal::scope::GoalScope;
 use cel::Value;
 use protocol::lesson::{Selected, Selection, SelectionKind};
 use protocol::query::storage::PageRef;
@@ -242,7 +242,7 @@ pub fn value(selection: &Selection, session: &Session) -> Value {
     match selection {
         Selection::Write(id) => {
             let journal = session.world().sim().journal().records();
-            journal.get(*id).and_then(goal_changes::value).unwrap_or(Value::Null)
+            journal.get(*id).and_then(changes::value).unwrap_or(Value::Null)
         }
         Selection::Phase(phase) => text("name", phase.id()),
         Selection::Member(name) | Selection::Metric(name) => text("name", name),
