@@ -162,8 +162,9 @@ impl<E: Expression> Markup<E> {
                     let unclosed = || format!("the backtick before {code:?} is not closed");
                     let before = &paragraph[..paragraph.len() - rest.len()];
                     rest = after.strip_prefix('`').ok_or_else(unclosed)?;
-                    let neighbours = [before.rsplit('\n').next(), rest.split('\n').next()];
-                    let is_alone = neighbours.iter().flatten().all(|text| text.trim().is_empty());
+                    let is_visible = |c: &char| *c == '\n' || !c.is_whitespace();
+                    let neighbours = [before.chars().rfind(is_visible), rest.chars().find(is_visible)];
+                    let is_alone = neighbours.iter().flatten().all(|c| *c == '\n');
                     parts.push(if has_lines && is_alone {
                         Part::Command(inside)
                     } else {

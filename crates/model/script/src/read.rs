@@ -14,6 +14,7 @@ use serde_json::Value;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fmt;
+use std::iter::Peekable;
 
 const MAX_ERRORS: usize = 100;
 
@@ -42,7 +43,11 @@ pub fn read<T: DeserializeOwned>(document: &Value) -> Result<T, Vec<ShapeError>>
             Err(error) => error,
         };
         if done.borrow_mut().insert(error.path.clone()) {
-            errors.push(error);
+            // A value only seems to be missing if all that it has was left out.
+            let is_inside = |earlier: &ShapeError| earlier.path.starts_with(&format!("{}.", error.path));
+            if error.message.is_some() || !errors.iter().any(is_inside) {
+                errors.push(error);
+            }
         } else {
             // Its parent cannot do without it.
             done.borrow_mut().insert(error.path[..error.path.rfind(['.', '[']).unwrap_or(0)].to_owned());
@@ -59,6 +64,15 @@ fn join(parent: &str, field: &str) -> String {
 impl ShapeError {
     fn new(field: &str, message: Option<String>) -> ShapeError {
         ShapeError { path: field.to_owned(), message, is_located: false }
+    }
+
+    /// Returns it as an error of the value at `path`, unless it is one of a value inside that.
+    fn at(self, path: &str) -> ShapeError {
+        if self.is_located {
+            self
+        } else {
+            ShapeError { path: join(path, &self.path), is_located: true, ..self }
+        }
     }
 }
 
@@ -113,27 +127,35 @@ struct Node<'a> {
 impl<'a> Node<'a> {
     fn read<T: DeserializeSeed<'a>>(self, seed: T) -> Result<T::Value, ShapeError> {
         let path = self.path.clone();
-        seed.deserialize(self).map_err(|error| match error.is_located {
-            true => error,
-            false => ShapeError { path: join(&path, &error.path), is_located: true, ..error },
-        })
+        seed.deserialize(self).map_err(|error| error.at(&path))
     }
 
     /// Returns the items of a list or the fields of an object.
-    fn children(&self, keep: fn(&Value) -> bool) -> Children<'a> {
-        let child = |name: &'a str, value, path| (name, Node { value, path, done: self.done });
-        let items = self.value.as_array().into_iter().flatten().enumerate();
-        let items = items.map(|(index, value)| child("", value, format!("{}[{index}]", self.path)));
-        let fields = self.value.as_object().into_iter().flatten();
-        let fields = fields.map(|(name, value)| child(name, value, join(&self.path, name)));
-        let is_due = |(_, node): &(_, Node)| keep(node.value) && !self.done.borrow().contains(&node.path);
-        Children(items.chain(fields).filter(is_due).collect())
+    fn children(self) -> impl Iterator<Item = (&'a str, Node<'a>)> {
+        let Node { value, path, done } = self;
+        let items = value.as_array().into_iter().flatten().map(|value| (None, value));
+        let fields =
+            value.as_object().into_iter().flatten().map(|(name, value)| (Some(name.as_str()), value));
+        let child = move |(index, (name, value))| match name {
+            Some(name) => (name, Node { value, path: join(&path, name), done }),
+            None => ("", Node { value, path: format!("{path}[{index}]"), done }),
+        };
+        items
+            .chain(fields)
+            .enumerate()
+            .map(child)
+            .filter(|(_, node)| !node.done.borrow().contains(&node.path))
     }
 
-    fn fields(&self) -> Result<Children<'a>, ShapeError> {
+    /// Returns the fields of an object, other than its `tag` and those of the `known` ones that are empty.
+    fn fields(self, known: &'static [&str], tag: Option<&'a str>) -> Result<Children<'a>, ShapeError> {
+        let is_empty =
+            move |name: &str, value: &Value| (value.is_null() || value == "") && known.contains(&name);
+        let is_given =
+            move |(name, node): &(&'a str, Node)| Some(*name) != tag && !is_empty(*name, node.value);
         match self.value {
-            Value::Object(_) => Ok(self.children(|value| !value.is_null() && value != "")),
-            _ => Err(is_not(self.value, "an object")),
+            Value::Object(_) => Ok(Children::new(self.children().filter(is_given))),
+            other => Err(is_not(other, "an object")),
         }
     }
 }
@@ -160,8 +182,8 @@ impl<'a> de::Deserializer<'a> for Node<'a> {
             Value::Number(number) if let Some(number) = number.as_i64() => visitor.visit_i64(number),
             Value::Number(number) => visitor.visit_f64(number.as_f64().unwrap_or_default()),
             Value::String(text) => visitor.visit_str(text),
-            Value::Array(_) => visitor.visit_seq(self.children(|_| true)),
-            Value::Object(_) => visitor.visit_map(self.children(|_| true)),
+            Value::Array(_) => visitor.visit_seq(Children::new(self.children())),
+            Value::Object(_) => visitor.visit_map(Children::new(self.children())),
         }
     }
 
@@ -183,7 +205,7 @@ impl<'a> de::Deserializer<'a> for Node<'a> {
 
     fn deserialize_map<V: Visitor<'a>>(self, visitor: V) -> Result<V::Value, ShapeError> {
         match self.value.is_object() || self.value.as_array().is_some_and(Vec::is_empty) {
-            true => visitor.visit_map(self.children(|_| true)),
+            true => visitor.visit_map(Children::new(self.children())),
             false => Err(is_not(self.value, "an object")),
         }
     }
@@ -194,7 +216,7 @@ impl<'a> de::Deserializer<'a> for Node<'a> {
 
     fn deserialize_seq<V: Visitor<'a>>(self, visitor: V) -> Result<V::Value, ShapeError> {
         match self.value {
-            Value::Array(_) | Value::Null => visitor.visit_seq(self.children(|_| true)),
+            Value::Array(_) | Value::Null => visitor.visit_seq(Children::new(self.children())),
             _ => Err(is_not(self.value, "a list")),
         }
     }
@@ -202,10 +224,10 @@ impl<'a> de::Deserializer<'a> for Node<'a> {
     fn deserialize_struct<V: Visitor<'a>>(
         self,
         _: &str,
-        _: &[&str],
+        fields: &'static [&str],
         visitor: V,
     ) -> Result<V::Value, ShapeError> {
-        visitor.visit_map(self.fields()?)
+        visitor.visit_map(self.fields(fields, None)?)
     }
 
     fn deserialize_enum<V: Visitor<'a>>(
@@ -217,7 +239,7 @@ impl<'a> de::Deserializer<'a> for Node<'a> {
         let unknown =
             || ShapeError::custom(format_args!("is not {name}; expected one of {}", variants.join(", ")));
         let name = variants.iter().find(|variant| self.value.get(variant).is_some()).ok_or_else(unknown)?;
-        visitor.visit_enum(Variant { name, tag: "", object: self })
+        visitor.visit_enum(Variant { name, tag: None, object: self })
     }
 
     serde::forward_to_deserialize_any! {
@@ -227,13 +249,19 @@ impl<'a> de::Deserializer<'a> for Node<'a> {
 }
 
 /// The items or the fields that have yet to be read.
-struct Children<'a>(std::collections::VecDeque<(&'a str, Node<'a>)>);
+struct Children<'a>(Peekable<Box<dyn Iterator<Item = (&'a str, Node<'a>)> + 'a>>);
+
+impl<'a> Children<'a> {
+    fn new(all: impl Iterator<Item = (&'a str, Node<'a>)> + 'a) -> Children<'a> {
+        Children(Iterator::peekable(Box::new(all)))
+    }
+}
 
 impl<'a> de::SeqAccess<'a> for Children<'a> {
     type Error = ShapeError;
 
     fn next_element_seed<T: DeserializeSeed<'a>>(&mut self, seed: T) -> Result<Option<T::Value>, ShapeError> {
-        let Some((_, node)) = self.0.pop_front() else { return Ok(None) };
+        let Some((_, node)) = self.0.next() else { return Ok(None) };
         let (path, done) = (node.path.clone(), node.done);
         node.read(seed).inspect(|_| _ = done.borrow_mut().insert(path)).map(Some)
     }
@@ -243,19 +271,19 @@ impl<'a> de::MapAccess<'a> for Children<'a> {
     type Error = ShapeError;
 
     fn next_key_seed<T: DeserializeSeed<'a>>(&mut self, seed: T) -> Result<Option<T::Value>, ShapeError> {
-        self.0.front().map(|(name, _)| seed.deserialize(StrDeserializer::new(name))).transpose()
+        self.0.peek().map(|(name, _)| seed.deserialize(StrDeserializer::new(name))).transpose()
     }
 
     fn next_value_seed<T: DeserializeSeed<'a>>(&mut self, seed: T) -> Result<T::Value, ShapeError> {
-        self.0.pop_front().expect("serde reads a value after its key").1.read(seed)
+        self.0.next().expect("serde reads a value after its key").1.read(seed)
     }
 }
 
 /// An object that is a variant of an enum.
 struct Variant<'a> {
     name: &'a str,
-    /// The field whose value is `name`. It is empty if `name` is itself a field.
-    tag: &'a str,
+    /// The field whose value is `name`, unless `name` is itself a field.
+    tag: Option<&'a str>,
     object: Node<'a>,
 }
 
@@ -265,7 +293,7 @@ impl<'a> de::EnumAccess<'a> for Variant<'a> {
 
     fn variant_seed<T: DeserializeSeed<'a>>(self, seed: T) -> Result<(T::Value, Self), ShapeError> {
         let variant = seed.deserialize(StrDeserializer::<ShapeError>::new(self.name));
-        Ok((variant.map_err(|error| ShapeError::new(self.tag, error.message))?, self))
+        Ok((variant.map_err(|error| ShapeError::new(self.tag.unwrap_or_default(), error.message))?, self))
     }
 }
 
@@ -279,17 +307,19 @@ impl<'a> de::VariantAccess<'a> for Variant<'a> {
     fn newtype_variant_seed<T: DeserializeSeed<'a>>(self, seed: T) -> Result<T::Value, ShapeError> {
         let (tag, value) = (self.name, &self.object.value[self.name]);
         let name = value.as_str().ok_or_else(|| ShapeError::new(tag, is_not(value, "a string").message))?;
-        seed.deserialize(EnumAccessDeserializer::new(Variant { name, tag, ..self }))
+        seed.deserialize(EnumAccessDeserializer::new(Variant { name, tag: Some(tag), ..self }))
     }
 
     fn tuple_variant<V: Visitor<'a>>(self, _: usize, visitor: V) -> Result<V::Value, ShapeError> {
         de::Deserializer::deserialize_seq(self.object, visitor)
     }
 
-    fn struct_variant<V: Visitor<'a>>(self, _: &[&str], visitor: V) -> Result<V::Value, ShapeError> {
-        let mut fields = self.object.fields()?;
-        fields.0.retain(|(name, _)| *name != self.tag || self.tag.is_empty());
-        visitor.visit_map(fields)
+    fn struct_variant<V: Visitor<'a>>(
+        self,
+        fields: &'static [&str],
+        visitor: V,
+    ) -> Result<V::Value, ShapeError> {
+        visitor.visit_map(self.object.fields(fields, self.tag)?)
     }
 }
 
@@ -304,7 +334,7 @@ mod tests {
             "world": {"members": 9, "kube": "no"},
             "steps": [
                 {"moves": ["ls", {"fault": "cut", "from": "m1"}, {"fault": "melt"}, 2], "slow": null},
-                {"moves": [{"sleep": "1s"}], "note": {"en": "a", "fr": "b"}},
+                {"moves": [{"sleep": "1s"}], "note": {"en": "a", "fr": null}},
                 {"moves": [{"line": "ls", "terminal": 0}, {"sleep": "1s", "timeout": "2s"}], "claims": "true"},
             ],
             "until": {"steps": 2},
