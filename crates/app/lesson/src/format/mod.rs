@@ -290,7 +290,13 @@ fn read(json: &Json, variant: Variant, diagnostics: &Diagnostics) -> Option<Less
         variables::substitute(&root, &variables, &variables::expressions(&root, &variables), variant);
     let root = Node::root(&document, diagnostics);
     let variant = if variables.is_empty() { page::Variant::Default } else { variant.into() };
-    let mut lesson = Lesson { digest, variables, variant, ..lesson(root.read()?, &root) };
+    let Some(file) = root.read() else {
+        // The steps that can be read may still have mistakes, such as an action of no kind.
+        let steps = root.get("steps").items();
+        steps.iter().for_each(|node| _ = node.read().map(|written| step(written, node)));
+        return None;
+    };
+    let mut lesson = Lesson { digest, variables, variant, ..lesson(file, &root) };
     for action in lesson.steps.iter_mut().flat_map(|step| &mut step.actions) {
         if let (Kind::Run(run), false) = (&mut action.kind, lesson.variant == page::Variant::Default) {
             run.vary(lesson.variables.iter().map(|variable| &variable.value));

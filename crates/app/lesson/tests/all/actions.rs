@@ -43,6 +43,27 @@ pub fn problems(text: &str, rules: Rules) -> Vec<String> {
 }
 
 #[test]
+fn a_mistake_in_one_step_hides_none_in_another() {
+    let text = "{format: 1, id: a, title: A, minutes: 2.5, steps: [
+        {text: {revision}},
+        {text: B, goals: [{text: C}]},
+        {text: B, actions: [{text: C}]},
+        {text: B, actions: [{run: ls, wrong: []}]},
+        {text: B, solution: [{fault: crash}]}]}";
+    assert_eq!(
+        problems(text, Rules::Basic).iter().map(|line| line.split(';').next().unwrap()).collect::<Vec<_>>(),
+        [
+            "minutes: must be a number from 1 to 240",
+            "steps[0].text.revision: unknown field",
+            "steps[1].goals[0].cel: is missing",
+            "steps[2].actions[0]: is not an action",
+            "steps[3].actions[0].wrong: unknown field",
+            "steps[4].solution[0].member: is missing",
+        ]
+    );
+}
+
+#[test]
 fn commands_count_only_in_order() {
     let mut player = start("actions: [{run: etcdctl put /a 1}, {run: etcdctl get /a}, {run: cat b}]");
     run(&mut player, "etcdctl get /a");
