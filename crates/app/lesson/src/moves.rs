@@ -69,14 +69,22 @@ pub fn poll(
     }
 }
 
-/// Returns an input as a terminal sends it, one line at a time.
-fn typed(input: Input, offset: TermId) -> Vec<Input> {
+/// Adds `offset` to the terminal of an input, and splits its text into lines, as a terminal does.
+fn typed(mut input: Input, offset: TermId) -> Vec<Input> {
+    use Input::{TermClose, TermEof, TermInterrupt, TermLine, TermOpen, TermResize};
+    if let TermOpen { term, .. }
+    | TermResize { term, .. }
+    | TermLine { term, .. }
+    | TermInterrupt { term }
+    | TermEof { term }
+    | TermClose { term } = &mut input
+    {
+        *term += offset;
+    }
     match input {
-        Input::TermLine { term, line } => line
-            .split('\n')
-            .map(|line| Input::TermLine { term: term + offset, line: line.to_owned() })
-            .collect(),
-        Input::TermInterrupt { term } => vec![Input::TermInterrupt { term: term + offset }],
+        TermLine { term, line } => {
+            line.split('\n').map(|line| TermLine { term, line: line.to_owned() }).collect()
+        }
         other => vec![other],
     }
 }
