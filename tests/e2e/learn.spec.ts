@@ -216,7 +216,7 @@ test("a recap links to its answers, and reading one keeps the lesson", async ({ 
   await new Learner(app, "tour").solveAll();
   await app.click(app.locator(".recap-answers a", "What is etcd"));
   await app.expectText(".article h2", "What is etcd");
-  await app.press("Escape");
+  await app.do("back-to-lesson");
   await app.expectVisible(".lesson .done");
 });
 

@@ -55,6 +55,7 @@ pub fn learn(props: &Props) -> Html {
         >
             <div class="learn-content" tabindex="-1">
                 if let Some(answer) = answer {
+                    { course::back_button(ui) }
                     <article::Article
                         key={answer.id.clone()}
                         ui={ui.clone()}

@@ -4,8 +4,8 @@ use protocol::lesson::{Inline, Line};
 use yew::prelude::*;
 
 use crate::components::glossary::Glossary;
+use crate::components::learn_link;
 use crate::state::components::glossary::{next_term, part_class};
-use crate::state::learn::LearnPage;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 use i18n::lesson::Control;
@@ -50,10 +50,7 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
         Inline::Code(text) => html! { <code lang="en">{ words(text) }</code> },
         Inline::Command(text) => html! { <code lang="en" class="command own-line">{ words(text) }</code> },
         Inline::Value(text) => html! { <b class="filled">{ text }</b> },
-        Inline::Link { text, answer } => {
-            let open = ui.on(ViewAction::Learn(Some(LearnPage::Answer(answer.clone()))));
-            html! { <button type="button" class="link" onclick={open}>{ text }</button> }
-        }
+        Inline::Link { text, answer } => learn_link::to_answer(ui, answer, html! { { text } }),
         Inline::Term(text) if part_class(text).is_some() => {
             html! { <b class={part_class(text)}>{ text }</b> }
         }
