@@ -28,7 +28,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install --profile minimal
@@ -65,7 +65,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install --profile minimal

@@ -27,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install --profile minimal
       - name: Compare the tag with Cargo.toml

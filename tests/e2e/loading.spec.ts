@@ -27,7 +27,7 @@ const test = base.extend<{ host: Host }>({
       if (name === engineName) emitter.emit("engine", response, count++);
       else response.end(files.get(name));
     });
-    const nextResponse = async () => (await pending.next()).value[0];
+    const nextResponse = async () => (await pending.next()).value![0];
     await use({ ...host, engineName, engine, engineRequests: () => count, nextResponse });
     host.close();
   },

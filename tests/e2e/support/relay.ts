@@ -26,7 +26,7 @@ export const test = base.extend<{ relay: Relay }>({
     const flags = ["--dir", dir, "--page", join(config.rootDir, "../../dist"), "--profile", "kubeadm"];
     const server = spawn(process.env.ETCDSCOPE!, ["serve", ...flags], { stdio: ["ignore", "pipe", "inherit"] });
     const ready = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
-    const { page, kubeconfig, apiservers } = JSON.parse(ready.value);
+    const { page, kubeconfig, apiservers } = JSON.parse(ready.value!);
     const [ca, cert, key] = ["ca.crt", "client.crt", "client.key"].map((name) => readFileSync(join(dir, name)));
     const headers = { authorization: "Bearer etcdscope-admin", "user-agent": "my-operator/1.0" };
     const send: Relay["send"] = async (method, path, body) => {

@@ -130,7 +130,7 @@ fn generate_bindings(profile: Profile) -> Result<PathBuf> {
 pub fn esbuild(args: &[&str]) -> Command {
     let launcher = if cfg!(windows) { "esbuild.cmd" } else { "esbuild" };
     let mut command = cmd(root().join("node_modules/.bin").join(launcher), args);
-    let engines = if args.contains(&"--platform=node") { "node20" } else { BROWSERS };
+    let engines = if args.contains(&"--platform=node") { "node26" } else { BROWSERS };
     command.args(["--bundle", "--minify", &format!("--target=es2022,{engines}"), "--log-level=warning"]);
     command.args(["--loader:.svg=dataurl", "--external:*.woff2"]);
     command

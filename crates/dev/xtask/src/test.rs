@@ -170,7 +170,7 @@ pub fn build_program(name: &str) -> Result<PathBuf> {
     Ok(target().join("debug").join(name))
 }
 
-/// Compiles `tests/FOLDER/*.test.ts`, because Node.js 20 cannot run TypeScript, and returns the resulting files.
+/// Bundles `tests/FOLDER/*.test.ts` with the page's modules that they import, and returns the resulting files.
 fn bundle_tests(folder: &str) -> Result<Vec<PathBuf>> {
     let out = target().join(format!("xtask/{folder}-tests"));
     sh::recreate_dir(&out)?;

@@ -9,7 +9,7 @@ use crate::sh::{self, Result, cargo, cmd, root, run, step, target};
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// The oldest major version of Node.js that works.
-const MIN_NODE: u32 = 20;
+const MIN_NODE: u32 = 26;
 
 /// Requires Node.js, and installs the packages of package-lock.json, without their install scripts, unless they are up
 /// to date.
@@ -90,6 +90,6 @@ pub fn wasm_target() -> Result {
 
 #[test]
 fn rejects_a_missing_or_old_node() {
-    let accepted = ["none", "v8.17.0", "v18.20.4", "v20.0.0"].map(|version| check_node(version).is_ok());
+    let accepted = ["none", "v8.17.0", "v24.11.0", "v26.0.0"].map(|version| check_node(version).is_ok());
     assert_eq!(accepted, [false, false, false, true]);
 }
