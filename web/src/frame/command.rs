@@ -147,7 +147,7 @@ fn line_of_view(props @ PageProps { ui, session, view }: &PageProps) -> Html {
 #[hook]
 fn use_instead(props: &PageProps, has_line: bool) -> Option<String> {
     let PageProps { ui, session, view } = props;
-    let (t, selected, kind) = (ui.t, &view.cluster, Some(view.view_kind).filter(|_| has_line));
+    let (t, selected, kind) = (ui.t, &view.cluster, has_line.then_some(view.view_kind));
     let around = match kind {
         Some(ViewKind::Keys | ViewKind::Bytes) => Some(selected.keys.revision),
         Some(ViewKind::Encryption) => Some(None),

@@ -30,7 +30,7 @@ fn encryption_prefix(stored: &[u8], plain_len: Option<usize>) -> String {
 /// Returns the number of bytes after the last whole block of AES-CBC, ignoring a newline appended by etcdctl.
 pub(crate) fn partial_block(stored: &[u8], layout: &Layout) -> Option<usize> {
     let name = layout.range_of(PartKind::KeyName).filter(|_| layout.provider == "aescbc")?;
-    Some(stored[name.end..].chunks_exact(16).remainder()).filter(|rest| rest != b"\n").map(<[u8]>::len)
+    Some(stored[name.end..].as_chunks::<16>().1).filter(|rest| rest != b"\n").map(<[u8]>::len)
 }
 
 /// Returns what the form of a value says about a failure to decrypt it.

@@ -70,7 +70,7 @@ impl Client {
     ) -> Option<TracedCall> {
         let ctx = ctx.or_else(|| self.begin_trace())?;
         self.record_modifies(ctx, method, request);
-        let ctx = Some(ctx).filter(|_| self.tracing.has_stages)?;
+        let ctx = self.tracing.has_stages.then_some(ctx)?;
         Some(self.pass(self.sim().stage(&ctx, Stage::Etcdctl, "etcdctl").await, method, request))
     }
 

@@ -152,7 +152,7 @@ impl<'a> Node<'a> {
         let is_empty =
             move |name: &str, value: &Value| (value.is_null() || value == "") && known.contains(&name);
         let is_given =
-            move |(name, node): &(&'a str, Node)| Some(*name) != tag && !is_empty(*name, node.value);
+            move |(name, node): &(&'a str, Node)| Some(*name) != tag && !is_empty(name, node.value);
         match self.value {
             Value::Object(_) => Ok(Children::new(self.children().filter(is_given))),
             other => Err(is_not(other, "an object")),

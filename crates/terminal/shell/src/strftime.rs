@@ -14,7 +14,7 @@ pub fn format(pattern: &str, nanos: i64) -> String {
 pub fn format_at(pattern: &str, nanos: i64, (offset, zone): (i64, &str)) -> String {
     let format = || -> Result<String, Error> {
         let offset = Offset::from_seconds(offset.try_into().unwrap_or(i32::MAX))?;
-        let time = Timestamp::from_nanosecond(nanos.into())?.to_zoned(TimeZone::fixed(offset));
+        let time = Timestamp::from_nanosecond(nanos.into())?.to_zoned_datetime(TimeZone::fixed(offset));
         // A fixed offset has no abbreviation.
         let parts: Vec<_> = pattern.split("%%").map(|part| part.replace("%Z", zone)).collect();
         let config = Config::new().custom(PosixCustom::new()).lenient(true);

@@ -148,7 +148,7 @@ pub fn bytes_view(props: &Props) -> Html {
 fn headline(props: &Props, outline: Option<&Outline>, highlight: &Highlight) -> Option<Headline> {
     let (t, cluster) = (props.ui.t, &props.cluster);
     let source = (!props.read_only).then_some(&cluster.source);
-    let request = Some(&props.path.explanation).filter(|_| props.subject == Subject::Request);
+    let request = (props.subject == Subject::Request).then_some(&props.path.explanation);
     let no_bytes = || Headline::new(Tone::Plain, t.s(msg::LINE_BYTES_NONE), "");
     let line = match (props.subject, &props.value) {
         (Subject::Pasted, value) => headline::pasted(t, value.as_deref()),

@@ -43,7 +43,7 @@ impl Updaters {
         };
         let updaters: Vec<_> = (LiveRun::FREE_CLIENT..).zip(servers).take(2).map(updater).collect();
         process.spawn(async move {
-            for round in 0.. {
+            for round in 0..=u32::MAX {
                 futures::future::join_all(updaters.iter().map(|updater| updater.update(round))).await;
                 sim.sleep(INTERVAL).await;
             }

@@ -321,9 +321,9 @@ impl Net {
             let removed: Vec<_> = addrs.iter().filter_map(|a| net.streams.listeners.remove(a)).collect();
             let mut closing = Vec::new();
             for (id, c) in &mut net.streams.conns {
-                for side in 0..2 {
-                    if is_owner(c.ends[side].process.id) && !c.ends[side].closed {
-                        c.ends[side].closed = true;
+                for (side, end) in c.ends.iter_mut().enumerate() {
+                    if is_owner(end.process.id) && !end.closed {
+                        end.closed = true;
                         closing.push((*id, side));
                     }
                 }

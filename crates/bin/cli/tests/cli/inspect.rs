@@ -280,7 +280,11 @@ fn a_damaged_freelist_page_is_only_a_warning() {
     // The ID, the flags and the number of overflow pages, in the header of each page with the freelist's flag.
     for offset in [0, 8, 13] {
         let mut data = intact.clone();
-        data.chunks_exact_mut(4096).filter(|page| page[8] == 0x10).for_each(|page| page[offset] ^= 0x40);
+        data.as_chunks_mut::<4096>()
+            .0
+            .iter_mut()
+            .filter(|page| page[8] == 0x10)
+            .for_each(|page| page[offset] ^= 0x40);
         assert!(data != intact);
         assert_eq!(json(&data, &[])["keys"], json(&intact, &[])["keys"], "byte {offset}");
     }

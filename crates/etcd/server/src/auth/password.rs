@@ -33,7 +33,7 @@ fn bcrypt(cost: u32, salt: &[u8], password: &[u8]) -> [u8; 24] {
         cipher.bc_expand_key(salt);
     }
     let mut out = [0; 24];
-    for (i, part) in b"OrpheanBeholderScryDoubt".chunks_exact(8).enumerate() {
+    for (i, part) in b"OrpheanBeholderScryDoubt".as_chunks::<8>().0.iter().enumerate() {
         let word = |b: &[u8]| u32::from_be_bytes([b[0], b[1], b[2], b[3]]);
         let mut block = [word(&part[..4]), word(&part[4..])];
         for _ in 0..64 {

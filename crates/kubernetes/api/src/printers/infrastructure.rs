@@ -532,7 +532,7 @@ fn certificates(kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
                 let request = PodCertificateRequest::from_json(o).unwrap_or_default();
                 let (spec, types) =
                     (request.spec(), request.status().conditions().iter().map(|c| c.r#type()));
-                let state = types.filter(|kind| ["Issued", "Denied", "Failed"].contains(kind)).last();
+                let state = types.rev().find(|kind| ["Issued", "Denied", "Failed"].contains(kind));
                 vec![
                     name(o),
                     text(spec.pod_name()),
@@ -554,7 +554,7 @@ fn migration() -> (Vec<ColumnSpec>, Cells) {
         let (target, conditions) = (migration.spec().resource(), migration.status().conditions());
         let resource = apimachinery::errors::qualified(target.group(), target.resource());
         let types = conditions.iter().filter(|c| c.status() == "True").map(|c| c.r#type());
-        let status = types.filter(|kind| ["Running", "Succeeded", "Failed"].contains(kind)).last();
+        let status = types.rev().find(|kind| ["Running", "Succeeded", "Failed"].contains(kind));
         vec![name(o), text(&resource), text(status.unwrap_or("Unknown"))]
     })
 }

@@ -142,8 +142,7 @@ impl Decoder<'_> {
     fn mapping(&mut self, id: NodeId, out: &mut Items) -> Result<(), YamlError> {
         let tree = self.tree;
         let YKind::Map(children) = &tree.nodes[id].kind else { return Ok(()) };
-        for pair in children.chunks_exact(2) {
-            let (k, v) = (pair[0], pair[1]);
+        for &[k, v] in children.as_chunks::<2>().0 {
             if is_merge(tree, k) {
                 self.merge(v, out)?;
                 continue;

@@ -51,7 +51,7 @@ fn walk(tree: &Tree, id: NodeId, key: Option<NodeId>, path: String, out: &mut Ve
             }
         }
         YKind::Map(children) => {
-            for pair in children.chunks_exact(2) {
+            for pair in children.as_chunks::<2>().0 {
                 let Some(name) = key_name(tree, pair[0]) else { continue };
                 let mut p = path.clone();
                 append_path(&mut p, &PathElem::Key(name));

@@ -102,7 +102,7 @@ fn every_kind_round_trips() {
     assert!(all.len() > 1000, "{} records", all.len());
     let bad: Vec<String> =
         all.iter().filter_map(|r| check(r).err().map(|e| format!("{}: {e}", r.name))).collect();
-    assert!(bad.is_empty(), "{} of {} differ; first: {}", bad.len(), all.len(), &bad[0]);
+    assert!(bad.is_empty(), "{} of {} differ; first: {}", bad.len(), all.len(), bad[0]);
 }
 
 #[test]

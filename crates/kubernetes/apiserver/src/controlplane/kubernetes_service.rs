@@ -57,7 +57,7 @@ pub async fn reconcile_endpoints(
         subset = only.clone().with_addresses(subset.addresses());
     }
     // A subset without addresses is dropped, with its ports.
-    let subsets = Some(subset).filter(|_| !ips.is_empty());
+    let subsets = (!ips.is_empty()).then_some(subset);
     client.update_if_changed(&stored, endpoints.with_subsets(&subsets).into(), MANAGER).await?;
     let subset = subsets.unwrap_or_else(EndpointSubset::new);
 

@@ -74,7 +74,7 @@ impl Cacher {
     /// Returns the oldest revision at which the cache can list.
     pub fn oldest_snapshot(&self) -> Option<u64> {
         let state = self.state.borrow();
-        let listed = Some(state.list_resource_version).filter(|_| !state.ring.has_filled());
+        let listed = (!state.ring.has_filled()).then_some(state.list_resource_version);
         let events = state.ring.after(state.compact_revision.saturating_sub(1)).map(|e| e.revision);
         let oldest = listed.into_iter().chain(events).find(|snapshot| *snapshot >= state.compact_revision);
         oldest.filter(|_| self.snapshots)

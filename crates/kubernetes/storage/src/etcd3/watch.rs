@@ -157,7 +157,7 @@ impl Store {
             )));
         }
         let prev_kv = e.prev_kv.filter(|_| deleted || has_selector && !created);
-        let kvs: Vec<_> = [Some(kv).filter(|_| !deleted), prev_kv].into_iter().flatten().collect();
+        let kvs: Vec<_> = [(!deleted).then_some(kv), prev_kv].into_iter().flatten().collect();
         let (mut current, mut previous) = (ObjectState::absent(), ObjectState::absent());
         let keep = |kv: &wire::mvccpb::KeyValue, state| {
             *(if kv.mod_revision == revision { &mut current } else { &mut previous }) = state;

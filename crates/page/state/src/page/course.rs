@@ -250,7 +250,7 @@ impl Page {
     pub(super) fn open_assignment(&mut self, text: &str) {
         let text = Ptr::new(text.trim_start_matches('\u{feff}').to_owned());
         let has_too_many = course::split(&text).len() > course::MAX_EXERCISES;
-        self.session_mut().course.opened = Some(text.clone()).filter(|_| !has_too_many);
+        self.session_mut().course.opened = (!has_too_many).then(|| text.clone());
         if has_too_many {
             return self.notify(Topic::TooManyExercises, "");
         }

@@ -73,7 +73,7 @@ pub(super) fn lex(text: &str) -> Result<Vec<(Tok, u32)>, String> {
             }
             b'"' => {
                 let (s, next) = string(c, i + 1).ok_or_else(|| {
-                    format!("runaway string constant {} ...", &text[i..].chars().take(10).collect::<String>())
+                    format!("runaway string constant {} ...", text[i..].chars().take(10).collect::<String>())
                 })?;
                 out.push((Tok::Text(s), line));
                 i = next;

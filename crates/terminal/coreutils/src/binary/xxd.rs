@@ -124,7 +124,9 @@ async fn revert(output: &Output, input: &Input, plain: bool) -> CommandResult {
         };
         let bytes: Vec<u8> = digits
             .as_bytes()
-            .chunks_exact(2)
+            .as_chunks::<2>()
+            .0
+            .iter()
             .filter_map(|p| u8::from_str_radix(core::str::from_utf8(p).ok()?, 16).ok())
             .collect();
         at += bytes.len() as u64;

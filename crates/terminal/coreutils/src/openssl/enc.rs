@@ -104,7 +104,7 @@ fn decoded(mut text: &[u8], one_line: bool) -> Vec<u8> {
     if one_line && text.strip_suffix(b"\n").unwrap_or(text).contains(&b'\n') {
         return Vec::new();
     }
-    let good = |b: &&u8| b.is_ascii_alphanumeric() || [b'+', b'/'].contains(b);
+    let good = |b: &&u8| b.is_ascii_alphanumeric() || b"+/".contains(b);
     let text: Vec<u8> = text.iter().filter(|b| !b.is_ascii_whitespace()).take_while(good).copied().collect();
     let lenient = GeneralPurposeConfig::new()
         .with_decode_padding_mode(DecodePaddingMode::Indifferent)

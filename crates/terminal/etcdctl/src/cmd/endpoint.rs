@@ -201,7 +201,7 @@ pub(crate) async fn health(call: &Call) -> RunResult {
     all.sort_by_key(|h| h.0); // in the order of arrival
     let items: Vec<(String, Health)> = all.into_iter().map(|(_, n, h)| (n, h)).collect();
     for (endpoint, health) in &items {
-        let error = Some(health.error.clone()).filter(|_| !health.ok);
+        let error = (!health.ok).then(|| health.error.clone());
         call.cmd.sim().note(trace::Note::Health { endpoint: endpoint.clone(), error });
     }
     if call.format() == Format::Simple {

@@ -185,7 +185,7 @@ impl<'a> Explainer<'a> {
     /// Follows a `$ref`, if any, and returns the schema and the reference.
     fn resolve(&self, s: &'a Json) -> (&'a Json, &'a str) {
         let to = s.get("$ref").and_then(Json::as_str).unwrap_or("");
-        let mut at = Some(self.document).filter(|_| !to.is_empty());
+        let mut at = (!to.is_empty()).then_some(self.document);
         for part in to.trim_start_matches('#').split('/').filter(|p| !p.is_empty()) {
             at = at.and_then(|a| a.get(part));
         }

@@ -174,7 +174,7 @@ pub fn can_restore(key: &Key, row: &KeyRow) -> bool {
     let is_newest = key.newest() == Some(row);
     let put = match row.version {
         0 => key.history.iter().rfind(|other| other.mod_revision < row.mod_revision),
-        _ => Some(row).filter(|_| !is_newest),
+        _ => (!is_newest).then_some(row),
     };
     put.is_some_and(|put| put.is_object || trace::provider_and_key(&put.prefix).is_some())
 }

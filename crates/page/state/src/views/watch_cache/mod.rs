@@ -12,7 +12,7 @@ use protocol::query::watch_cache::Cache;
 
 /// Returns the revision of a request of the user's, if etcd has its write.
 pub fn user_write(path: &Path) -> Option<u64> {
-    let outcome = Some(&path.explanation.outcome).filter(|_| path.request.client.is_user())?;
+    let outcome = path.request.client.is_user().then_some(&path.explanation.outcome)?;
     let is_kept = matches!(outcome, Outcome::Stored { .. } | Outcome::StoredDespiteFailure { .. });
     outcome.stored_at().filter(|_| is_kept).map(i64::unsigned_abs)
 }
