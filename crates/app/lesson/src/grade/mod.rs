@@ -59,7 +59,7 @@ struct Exercise<'a> {
     lesson: Lesson,
 }
 
-/// Returns the exercise that a result is for, by preference in the same version.
+/// Returns the exercise that a result is for. Another version of it would score the inputs against other goals.
 fn find_exercise<'a>(result: &ResultFile, all: &'a MarkingSchemes) -> Result<Exercise<'a>, String> {
     let LessonVersion { id, digest, variant, practice } = &result.lesson;
     let is_assigned = |index| index < all.assigned.len();
@@ -77,8 +77,7 @@ fn find_exercise<'a>(result: &ResultFile, all: &'a MarkingSchemes) -> Result<Exe
     let best =
         candidates.filter_map(read).min_by_key(|e| (!is_assigned(e.index), e.lesson.digest != *digest));
     let exercise = best.ok_or_else(|| format!("there is no lesson {id:?} here"))?;
-    // Another release may have come with another version of a built-in lesson.
-    if exercise.lesson.digest != *digest && result.attempt.replay_version == REPLAY_VERSION {
+    if exercise.lesson.digest != *digest {
         return Err(format!("made with a different version of the lesson {id:?}"));
     }
     Ok(exercise)
@@ -129,7 +128,6 @@ fn solutions_shown(replayer: &Replayer) -> impl Iterator<Item = (usize, usize)> 
 fn discrepancy(result: &ResultFile, lesson: &Lesson, found: &[Claim]) -> Option<String> {
     let expected = LessonVersion::of(lesson);
     let reason = match result.lesson.variant.as_str() {
-        _ if result.lesson.digest != expected.digest => "made with a different version of the lesson",
         _ if lesson.learner().is_some_and(|name| !name.contains(char::is_alphanumeric)) => {
             "it has no name, so its variant could be anyone's"
         }

@@ -170,8 +170,9 @@ fn a_learners_own_marking_scheme_is_not_used() {
     // Nor is a built-in lesson that the teacher has replaced.
     let schemes = MarkingSchemes { built_in: vec![easy], ..assigned(LESSON) };
     assert!(grade(&result.to_bytes(), &schemes, Lang::En)[0].grade.refused.is_some());
+    // An earlier release makes no difference.
     result.attempt.replay_version = 0;
-    assert_eq!(graded(&result.to_bytes()).goals(), (1, 2));
+    assert_eq!(rejection(&result), "made with a different version of the lesson \"piyo\"");
 }
 
 #[test]
