@@ -32,7 +32,7 @@ unsafe extern "C" fn memcmp(a: *const c_void, b: *const c_void, len: usize) -> i
 #[test]
 fn the_first_difference_within_the_length_decides() {
     for at in 0..25 {
-        let (a, mut b) = ([0x7f; 26], [0x7f; 26]);
+        let (a, mut b) = ([0x7f_u8; 26], [0x7f; 26]);
         (b[at], b[at + 1]) = (0x80, 0);
         for len in 0..=26 {
             let signs = [(a, b), (b, a)]
