@@ -105,7 +105,7 @@ pub fn followed(session: &Session, view: &View, inspected: &Inspected) -> Option
     match source(session, view) {
         _ if view.frame.lesson.needs.finds_field => None,
         _ if view.view_kind == ViewKind::Overview && picture.tab != OverviewTab::Phases => {
-            matches!(picture.tab, OverviewTab::Versions | OverviewTab::Copies).then(|| picture.field.clone())
+            picture.tab.follows_field().then(|| picture.field.clone())
         }
         None => inspected.text.as_ref()?.followed.clone(),
         Some(Source::Request { trace, .. }) if trace == Some(session.path.request.trace) => {

@@ -6,7 +6,9 @@ use i18n::{T, msg, say, terms};
 use predict::network::Network;
 use protocol::lesson::{OverviewTab, Part};
 use protocol::query::picture::{FieldValue, ListedKey, Listing, Picture};
-use protocol::query::{ListingQuery, Member, PictureQuery, ProcessState, RaftRole, Startup};
+use protocol::query::{
+    ListingQuery, Member, PictureQuery, ProcessState, RaftRole, ReplicationQuery, Startup,
+};
 use yew::prelude::*;
 
 use crate::components::member::MemberRow;
@@ -14,7 +16,7 @@ use crate::effects::query::{QueryState, use_query};
 use crate::state::components::member::MemberLook;
 use crate::state::page::ClusterIntent;
 use crate::state::session::Session;
-use crate::state::views::overview::picture::{self, Mark, PictureSelection};
+use crate::state::views::overview::picture::{self, Ballot, Mark, PictureSelection};
 use crate::state::views::raft::faults::MemberAction;
 use crate::store::Handle;
 use crate::ui::{Icon, Seg, Ui, icon};
@@ -36,8 +38,10 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
     let (t, network) = (ui.t, session.network());
     let (state, is_stuck) = picture::state(t, network);
     // Members that cannot work matter more than what they store, and their buttons are the way out.
-    let tab =
-        if is_stuck && selection.tab != OverviewTab::Phases { OverviewTab::Copies } else { selection.tab };
+    let has_members = matches!(selection.tab, OverviewTab::Phases | OverviewTab::Election);
+    let tab = if is_stuck && !has_members { OverviewTab::Copies } else { selection.tab };
+    let replication =
+        use_query((tab == OverviewTab::Election).then_some(ReplicationQuery { selected: None })).found();
     let query = || PictureQuery { key: selection.key.clone().into(), field: selection.field.clone() };
     let lists = selection.tab.is_listing();
     let values = use_query((!lists && !selection.field.is_empty()).then(query)).found();
@@ -51,7 +55,11 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
     use_effect_with((*step, selection.clone(), newest), move |_| move_to.set(None));
     let (note, content) = match tab {
         OverviewTab::Phases => (state, members(ui, session, &|m| copy_note(t, network, m))),
-        OverviewTab::Copies => (state, members(ui, session, &|m| copy(ui, m, selection, values.as_deref()))),
+        OverviewTab::Copies | OverviewTab::Election => {
+            let rows = members(ui, session, &|m| copy(ui, m, selection, values.as_deref()));
+            let votes = replication.iter().flat_map(|replication| picture::election(t, network, replication));
+            (state, html! { <>{ rows }{ for votes.map(ballot) }</> })
+        }
         OverviewTab::Versions => {
             let content = values.map(|values| versions(t, selection, &values));
             (t.s(msg::PICTURE_DATABASE).into(), content.unwrap_or_default())
@@ -85,6 +93,12 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
                     <b>{ t.s(msg::PICTURE_SERVER) }</b>
                     { label(t.s(down.map_or(msg::PICTURE_SERVER_TEXT, |s| terms::process_state(s.process.state)))) }
                     if !selection.cache.is_empty() && lists { { watch_cache(t, session, listing.as_deref()) } }
+                    if let Some(name) = listing.as_ref().and_then(|listing| listing.encryption_key.as_ref()) {
+                        <div class="picture-cache" data-cell="encryption-key">
+                            <b>{ icon(Icon::KeyRound) }{ " " }{ t.s(msg::PICTURE_KEY) }</b>
+                            <span class="mono cut" lang="en">{ name }</span>
+                        </div>
+                    }
                 </div>
             }
             <i
@@ -104,6 +118,15 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
 
 fn label(text: &str) -> Html {
     html! { <span class="label">{ text }</span> }
+}
+
+fn ballot((ballot, text): (Ballot, String)) -> Html {
+    let (class, sign) = match ballot {
+        Ballot::Granted => ("granted", Icon::CircleCheck),
+        Ballot::Refused => ("refused", Icon::CircleX),
+        Ballot::Awaited => ("awaited", Icon::Hourglass),
+    };
+    html! { <li class={classes!("picture-ballot", class)}>{ icon(sign) }{ text }</li> }
 }
 
 fn copy_note(t: T, network: Network, m: &Member) -> Html {
@@ -140,7 +163,7 @@ fn members(ui: &Ui, session: &Handle<Session>, rest: &dyn Fn(&Member) -> Html) -
     }
 }
 
-/// Renders a member's copy of the field, and the button that crashes or restarts it.
+/// Renders a member's copy of the field, and the button that crashes or restarts it, if that can be done.
 fn copy(ui: &Ui, m: &Member, selection: &PictureSelection, values: Option<&Picture>) -> Html {
     let t = ui.t;
     let action = if m.role == RaftRole::Stopped && m.startup != Startup::Underway {
@@ -155,22 +178,24 @@ fn copy(ui: &Ui, m: &Member, selection: &PictureSelection, values: Option<&Pictu
         <>
             if own.is_some_and(|(_, found)| *found == FieldValue::NoKey) {
                 { label(&match m.has_pending(&selection.key) {
-                    true => say!(t, msg::PICTURE_PENDING, name),
-                    false => say!(t, msg::PICTURE_NO_FIELD, name),
-                }) }
+                        true => say!(t, msg::PICTURE_PENDING, name),
+                        false => say!(t, msg::PICTURE_NO_FIELD, name),
+                    }) }
             } else if let Some((values, (_, found))) = values.zip(own) {
                 { value(t, selection, found, Mark::of_copy(values, m, found)) }
             } else if values.is_some() {
                 { label(t.s(msg::STATE_UNDECIDED)) }
             }
-            <button
-                class="button"
-                data-do={format!("{}-{}", action.name(), m.name)}
-                aria-label={format!("{text}: {}", m.name)}
-                onclick={ui.on(ClusterIntent::Member(m.name.clone(), action))}
-            >
-                { text }
-            </button>
+            if m.startup != Startup::Impossible {
+                <button
+                    class="button"
+                    data-do={format!("{}-{}", action.name(), m.name)}
+                    aria-label={format!("{text}: {}", m.name)}
+                    onclick={ui.on(ClusterIntent::Member(m.name.clone(), action))}
+                >
+                    { text }
+                </button>
+            }
         </>
     }
 }
@@ -194,8 +219,15 @@ fn value(t: T, selection: &PictureSelection, value: &FieldValue, mark: Mark) -> 
             let text = all.iter().map(entry).collect::<Vec<_>>().join(", ");
             html! { <code {class} title={text.clone()}>{ text }</code> }
         }
-        FieldValue::Encrypted => {
-            html! { <span {class}>{ icon(Icon::Lock) }{ t.s(msg::PICTURE_ENCRYPTED) }</span> }
+        FieldValue::Encrypted(start) => {
+            let bytes: String = start.iter().map(|byte| format!(" {byte:02x}")).collect();
+            html! {
+                <span {class}>
+                    { icon(Icon::Lock) }
+                    { t.s(msg::PICTURE_ENCRYPTED) }
+                    <span class="mono" lang="en">{ bytes }{ "…" }</span>
+                </span>
+            }
         }
         FieldValue::NoField => label(&say!(t, msg::PICTURE_NO_FIELD, name)),
         FieldValue::NoKey => label(t.s(msg::PICTURE_NO_KEY)),

@@ -16,6 +16,8 @@ use protocol::query::picture::{FieldValue, ListedKey, Listing, Picture};
 const VERSIONS: usize = 3;
 const KEYS: usize = 8;
 const STOPS: usize = 40;
+/// The number of bytes that stand for a ciphertext.
+const CIPHERTEXT: usize = 4;
 
 /// Reads `field`, such as `data.color`, from the latest versions of `key`, and from each member.
 ///
@@ -73,6 +75,7 @@ pub fn listing(world: &World, server: Option<&ApiServerSupervisor>, query: &List
             at,
             compacted,
             cached: server.and_then(|server| cached(server, query)),
+            encryption_key: server.and_then(|server| encryption_key(server, &query.prefix)),
         }
     })
 }
@@ -85,6 +88,16 @@ fn cached(server: &ApiServerSupervisor, query: &ListingQuery) -> Option<Vec<Stri
     registry.storage.cacher.as_ref()?.peek_names(prefix)
 }
 
+/// Returns the value of [`Listing::encryption_key`].
+fn encryption_key(server: &ApiServerSupervisor, prefix: &str) -> Option<String> {
+    let registries = server.with_server(|server| server.registries())?;
+    let mut stores = registries.iter().map(|registry| &registry.storage.store);
+    let store =
+        stores.find(|store| prefix.starts_with(&store.etcd_key(&format!("{}/", store.resource_prefix))))?;
+    let prefixes = store.transformer().prefixes();
+    trace::provider_and_key(prefixes.first()?).map(|(_, name)| name.to_owned())
+}
+
 /// Returns the versions of a key with their revisions, newest first. A deletion has no value.
 fn history(store: &Store, key: &[u8]) -> Vec<(i64, Option<Bytes>)> {
     let revisions = store.key_index(key).into_iter().flat_map(|i| i.generations()).flat_map(|g| &g.revs);
@@ -94,8 +107,10 @@ fn history(store: &Store, key: &[u8]) -> Vec<(i64, Option<Bytes>)> {
 
 fn field_value(stored: Option<&Bytes>, field: &str) -> FieldValue {
     let Some(stored) = stored else { return FieldValue::NoKey };
-    if stored.starts_with(inspect::ENCRYPTED_PREFIX) {
-        return FieldValue::Encrypted;
+    if let Some(prefix) = encryption::Prefix::parse(stored, None) {
+        return FieldValue::Encrypted(
+            stored.iter().skip(prefix.text.len()).take(CIPHERTEXT).copied().collect(),
+        );
     }
     let Ok(Some(object)) = object_json(stored) else { return FieldValue::Unreadable };
     // Only JSON needs base64. Protobuf stores a Secret's data as it is.

@@ -34,7 +34,9 @@ pub fn view(view: Option<View>, node: &Node) -> Option<View> {
     );
     node.require(view.line.is_none() || !view.open.is_empty(), "line", "requires `open`");
     match tab(&view.tab, view.view.map(|kind| kind.0), &node.get("tab")) {
-        Some(ViewTab::Overview(OverviewTab::Versions | OverviewTab::Copies)) => {
+        // Without a key, it has only the members.
+        Some(ViewTab::Overview(OverviewTab::Copies)) if view.key.is_empty() && view.field.is_empty() => {}
+        Some(ViewTab::Overview(tab)) if tab.follows_field() => {
             node.require(!view.key.is_empty() && !view.field.is_empty(), "tab", "requires `key` and `field`")
         }
         Some(ViewTab::Overview(tab)) if tab.is_listing() => {

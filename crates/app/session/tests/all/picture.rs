@@ -6,6 +6,9 @@ use protocol::query::picture::Listing;
 use protocol::query::{ListingQuery, PictureQuery};
 use protocol::{Config, Fault, Profile};
 
+const ENCRYPTION: &str = "{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: \
+    [{resources: [secrets], providers: [{aescbc: {keys: [{name: key1, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]}]}";
+
 fn list(page: &mut Page, at: Option<i64>) -> Listing {
     let prefix = "/registry/secrets/default/".into();
     page.query(ListingQuery { prefix, field: "data".into(), at, cache: "secrets".into() })
@@ -16,6 +19,7 @@ fn a_listing_has_what_etcd_had_at_a_revision() {
     let page = &mut Page::new(Config::default(), 1);
     page.enter(1, "kubectl create secret generic a --from-literal=token=abc; sleep 1");
     assert_eq!(list(page, None).cached.unwrap(), ["a"]);
+    assert_eq!(list(page, None).encryption_key, None);
     page.enter(1, "kubectl delete secret a");
     page.enter(1, "etcdctl put /registry/secrets/default/b k8s:enc:aescbc:v1:key1:x");
     let [created, deleted, put] = list(page, None).stops[..] else { panic!("three writes") };
@@ -23,15 +27,28 @@ fn a_listing_has_what_etcd_had_at_a_revision() {
         |at| list(page, at).keys.into_iter().map(|key| (key.revision, key.value)).collect::<Vec<_>>();
     let token = Entries(vec![("token".into(), "abc".into())]);
     assert_eq!(read(Some(deleted - 1)), [(Some(created), token), (None, NoKey)]);
-    assert_eq!(read(None), [(Some(deleted), NoKey), (Some(put), Encrypted)]);
+    assert_eq!(read(None), [(Some(deleted), NoKey), (Some(put), Encrypted(b"x".into()))]);
     let picture =
         page.query(PictureQuery { key: "/registry/secrets/default/b".into(), field: "data".into() });
-    assert_eq!(picture.versions.unwrap(), [(put, Encrypted)]);
+    assert_eq!(picture.versions.unwrap(), [(put, Encrypted(b"x".into()))]);
 
     page.enter(1, &format!("etcdctl compact {put}; sleep 1"));
     let listing = list(page, Some(created));
     assert_eq!((listing.stops, listing.at, listing.compacted), (vec![put], put, put));
     assert_eq!(listing.keys.iter().map(|key| &*key.name).collect::<Vec<_>>(), ["b"]);
+}
+
+#[test]
+fn a_listing_names_the_encryption_key_of_its_resource() {
+    let page = &mut Page::new(Config { encryption: Some(ENCRYPTION.into()), ..Config::default() }, 1);
+    assert_eq!(list(page, None).encryption_key.unwrap(), "key1");
+    let query = ListingQuery {
+        prefix: "/registry/pods/".into(),
+        field: String::new(),
+        at: None,
+        cache: String::new(),
+    };
+    assert_eq!(page.query(query).encryption_key, None);
 }
 
 #[test]

@@ -347,6 +347,8 @@ pub enum OverviewTab {
     Versions,
     /// Each member's copy of one key, with a button to crash or restart the member.
     Copies,
+    /// The same, with the votes of the latest election.
+    Election,
     /// The keys below a prefix.
     Keys,
     /// The keys below a prefix, at a revision that the learner chooses.
@@ -354,6 +356,11 @@ pub enum OverviewTab {
 }
 
 impl OverviewTab {
+    /// Reports whether it shows one field of one object.
+    pub fn follows_field(self) -> bool {
+        matches!(self, OverviewTab::Versions | OverviewTab::Copies | OverviewTab::Election)
+    }
+
     /// Reports whether it lists the keys below a prefix.
     pub fn is_listing(self) -> bool {
         matches!(self, OverviewTab::Keys | OverviewTab::History)

@@ -13,6 +13,7 @@ pub fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
             ("phases", ViewTab::Overview(OverviewTab::Phases)),
             ("versions", ViewTab::Overview(OverviewTab::Versions)),
             ("copies", ViewTab::Overview(OverviewTab::Copies)),
+            ("election", ViewTab::Overview(OverviewTab::Election)),
             ("keys", ViewTab::Overview(OverviewTab::Keys)),
             ("history", ViewTab::Overview(OverviewTab::History)),
         ],

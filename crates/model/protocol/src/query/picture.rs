@@ -28,6 +28,8 @@ pub struct Listing {
     pub compacted: i64,
     /// The names in the requested watch cache; `None` if that is not ready, or none was requested.
     pub cached: Option<Vec<String>>,
+    /// The name of the key with which a running API server encrypts new values below the prefix, if it does.
+    pub encryption_key: Option<String>,
 }
 
 /// A key of a [`Listing`].
@@ -47,8 +49,8 @@ pub enum FieldValue {
     NoKey,
     /// The value is not an object.
     Unreadable,
-    /// The value is encrypted.
-    Encrypted,
+    /// The value is encrypted. These are the first bytes after its prefix.
+    Encrypted(Vec<u8>),
     /// The object has no such field.
     NoField,
     /// The name and the value of the field, or of each entry if it is a map. A string is as it is, and can be empty.

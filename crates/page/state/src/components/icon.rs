@@ -42,6 +42,7 @@ icons! {
     Ellipsis
     Eye
     FileCode
+    FlaskConical
     Folder
     GitBranch
     Globe
@@ -72,6 +73,7 @@ icons! {
     Share2
     ShieldCheck
     Signpost
+    Siren
     SquareTerminal
     SunMoon
     Tag

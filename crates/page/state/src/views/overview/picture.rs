@@ -4,6 +4,7 @@ use i18n::{Msg, T, msg, say};
 use predict::network::{Network, Outlook};
 use protocol::lesson::OverviewTab;
 use protocol::query::picture::{FieldValue, Picture};
+use protocol::query::raft::{Meaning, Message, Refusal, Replication};
 use protocol::query::{Member, RaftRole};
 
 /// The picture that a lesson has chosen.
@@ -46,7 +47,7 @@ impl Mark {
     pub fn of_copy(values: &Picture, m: &Member, copy: &FieldValue) -> Mark {
         let is_newest = |(revision, newest): &(i64, FieldValue)| match copy {
             // Ciphertexts are not compared.
-            FieldValue::Encrypted => m.revision >= revision.unsigned_abs(),
+            FieldValue::Encrypted(_) => m.revision >= revision.unsigned_abs(),
             _ => copy == newest,
         };
         if values.versions.iter().flatten().next().is_some_and(is_newest) {
@@ -72,6 +73,47 @@ pub fn state(t: T, network: Network) -> (String, bool) {
         }
         Outlook::NoQuorum | Outlook::Held { .. } | Outlook::Split => (t.s(msg::PICTURE_APART).into(), true),
     }
+}
+
+/// What a line about an election reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ballot {
+    /// A member has voted for a candidate.
+    Granted,
+    /// A member has refused to.
+    Refused,
+    /// No member leads, and the next one to request votes is waiting for its timeout.
+    Awaited,
+}
+
+/// Tells the story of the election that is under way, or that the leader has won, oldest first.
+pub fn election(t: T, network: Network, replication: &Replication) -> Vec<(Ballot, String)> {
+    let running = || network.cluster.members.iter().filter(|m| network.is_running(m));
+    let leader = running().find(|m| m.role == RaftRole::Leader);
+    // A pre-vote is for the term that its candidate would lead, and a vote for the term that it has begun.
+    let term = |m: &Member| m.term + u64::from(!matches!(m.role, RaftRole::Leader | RaftRole::Candidate));
+    let contested = leader.map_or(running().map(term).max().unwrap_or(0), term);
+    let rounds = replication.notable.iter().filter(|round| round.candidate().is_some());
+    let rounds = rounds.filter(|round| round.requests.iter().all(|request| request.term >= contested));
+    let line = |response: &Message| {
+        let (voter, candidate) = (&response.from, &response.to);
+        match (response.meaning(), &response.refusal) {
+            _ if !response.has_arrived(replication.now) => None,
+            (Meaning::Grant { .. }, _) => {
+                Some((Ballot::Granted, say!(t, msg::PICTURE_VOTE, voter, candidate)))
+            }
+            (_, Some(Refusal::LogBehind { .. })) => {
+                Some((Ballot::Refused, say!(t, msg::PICTURE_VOTE_BEHIND, voter, candidate)))
+            }
+            _ => Some((Ballot::Refused, say!(t, msg::PICTURE_VOTE_REFUSED, voter, candidate))),
+        }
+    };
+    let timers =
+        running().filter_map(|m| Some((replication.replica(&m.name)?.election_timer?.left, &m.name)));
+    let awaited = timers.min().filter(|_| leader.is_none()).map(|(left, name)| {
+        (Ballot::Awaited, say!(t, msg::PICTURE_VOTE_AWAITED, name, n = left.div_ceil(1_000_000_000)))
+    });
+    rounds.flat_map(|round| &round.responses).filter_map(line).chain(awaited).collect()
 }
 
 #[cfg(test)]
@@ -103,14 +145,15 @@ mod tests {
     #[test]
     fn only_a_copy_of_the_newest_version_is_followed() {
         let color = |name: &str| FieldValue::Entries(vec![("color".into(), name.into())]);
+        let encrypted = || FieldValue::Encrypted(vec![1]);
         let mark = |newest, revision, copy| {
             let values = Picture { versions: Some(vec![(9, newest)]), ..Picture::default() };
             Mark::of_copy(&values, &Member { revision, ..Member::default() }, &copy)
         };
         assert_eq!(mark(color("blue"), 9, color("blue")), Mark::Followed);
         assert_eq!(mark(color("blue"), 8, color("red")), Mark::Stale);
-        assert_eq!(mark(FieldValue::Encrypted, 9, FieldValue::Encrypted), Mark::Followed);
-        assert_eq!(mark(FieldValue::Encrypted, 8, FieldValue::Encrypted), Mark::Stale);
+        assert_eq!(mark(encrypted(), 9, encrypted()), Mark::Followed);
+        assert_eq!(mark(encrypted(), 8, encrypted()), Mark::Stale);
     }
 
     #[test]
