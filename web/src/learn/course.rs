@@ -32,12 +32,13 @@ pub fn back_button(ui: &Ui) -> Option<Html> {
     })
 }
 
-/// Renders the tour and the essential lessons. The tour has a card of its own until it is finished or skipped.
+/// Renders the tour and the essential lessons. The tour has a card of its own until it is finished or skipped. When
+/// all are finished, they make room for what to do next.
 pub fn essentials(ui: &Ui, course: &Course, catalog: &Catalog) -> Html {
     let t = ui.t;
     let all: Vec<&Lesson> = catalog.lessons.iter().filter(|lesson| lesson.is_essential).collect();
     let Some((tour, lessons)) = all.split_first() else { return Html::default() };
-    let standings: Option<Vec<_>> = lessons.iter().map(|lesson| course.standing_of(&lesson.id)).collect();
+    let standings: Option<Vec<_>> = all.iter().map(|lesson| course.standing_of(&lesson.id)).collect();
     let tile = |(number, lesson): (usize, &&Lesson)| {
         let (standing, is_next) =
             (course.standing_of(&lesson.id), course.next_lesson == NextLesson::Continue(number));
@@ -59,6 +60,7 @@ pub fn essentials(ui: &Ui, course: &Course, catalog: &Catalog) -> Html {
             </li>
         }
     };
+    let has_toured = course.standing_of(&tour.id) == Some(Standing::Finished);
     let offers_tour = matches!(course.next_lesson, NextLesson::First | NextLesson::Continue(0));
     let is_finished = course.next_lesson == NextLesson::Finished;
     html! {
@@ -74,18 +76,22 @@ pub fn essentials(ui: &Ui, course: &Course, catalog: &Catalog) -> Html {
             <div
                 class="card"
             >
-                <div class="learn-section">
-                    <h3 class="learn-title">
-                        { t.s(if is_finished { msg::COURSE_ESSENTIALS_FINISHED } else { msg::COURSE_ESSENTIALS }) }
-                    </h3>
-                    <p>if !is_finished { { t.s(msg::COURSE_ESSENTIALS_TEXT) } }</p>
-                    { standings.as_ref().map(|all| finished(t, all)) }
-                </div>
-                <ol class="essentials">{ for (1..).zip(lessons).map(tile) }</ol>
-                <div class="card-foot">
-                    if !offers_tour {
+                if is_finished {
+                    { super::next::summary(ui, course, catalog, &all) }
+                } else {
+                    <div class="learn-section">
+                        <h3 class="learn-title">{ t.s(msg::COURSE_ESSENTIALS) }</h3>
+                        <p>{ t.s(msg::COURSE_ESSENTIALS_TEXT) }</p>
+                        { standings.as_ref().map(|all| finished(t, all)) }
+                    </div>
+                    <ol class="essentials">{ for (1..).zip(lessons).map(tile) }</ol>
+                }
+                <div
+                    class="card-foot"
+                >
+                    if !offers_tour && !is_finished {
                         <div class="entry">
-                            { icon(Icon::GraduationCap) }
+                            { icon(if has_toured { Icon::CircleCheck } else { Icon::GraduationCap }) }
                             <h4>{ title(ui, course, tour) }</h4>
                             <p>{ &tour.title }</p>
                         </div>
@@ -104,7 +110,7 @@ pub fn essentials(ui: &Ui, course: &Course, catalog: &Catalog) -> Html {
 }
 
 /// Renders the link that starts or resumes a lesson.
-fn title(ui: &Ui, course: &Course, lesson: &Lesson) -> Html {
+pub fn title(ui: &Ui, course: &Course, lesson: &Lesson) -> Html {
     to_lesson(
         ui,
         &lesson.id,

@@ -3,6 +3,7 @@
 pub mod article;
 mod assignments;
 mod course;
+mod next;
 mod progress;
 pub mod scenario;
 mod search;
@@ -128,8 +129,14 @@ fn deeper(Props { ui, page, course, .. }: &Props, catalog: &Catalog) -> Html {
     let (t, view) = (ui.t, ui.dispatcher.clone());
     let lessons = |are_incidents: bool| {
         let is_listed = |l: &&Lesson| !l.is_essential && (l.track == Track::Incidents.id()) == are_incidents;
-        let listed = catalog.lessons.iter().filter(is_listed);
-        listed.map(|lesson| (lesson.track.as_str(), course::item(ui, course, catalog, lesson))).collect()
+        let mut listed: Vec<_> = catalog.lessons.iter().filter(is_listed).collect();
+        if are_incidents {
+            listed.sort_by_cached_key(|incident| course.readiness(&incident.id));
+        }
+        listed
+            .into_iter()
+            .map(|lesson| (lesson.track.as_str(), course::item(ui, course, catalog, lesson)))
+            .collect()
     };
     let answers = catalog.answers.iter().map(|answer| {
         let link = learn_link::to_answer(ui, &answer.id, answer.title.as_str().into());

@@ -86,7 +86,7 @@ fn leave(ui: &Ui) -> Callback<MouseEvent> {
     })
 }
 
-/// Renders the button that starts the next exercise or lesson, or leaves the last.
+/// Renders the button that starts the next exercise or lesson, or else leaves for Learn.
 pub fn next(ui: &Ui, lesson: &Lesson, course: &Course) -> Html {
     let (name, label, onclick) = match course.next(&lesson.about.id) {
         Some(Next::Exercise(of, index)) => {
@@ -97,6 +97,9 @@ pub fn next(ui: &Ui, lesson: &Lesson, course: &Course) -> Html {
         }
         Some(Next::Challenge(index)) => {
             ("next", msg::LESSON_CHALLENGE, ui.on(CourseIntent::StartBuiltIn(index, None)))
+        }
+        None if course.running_built_in(&lesson.about.id).is_some() => {
+            ("finish", msg::COURSE_NEXT, leave(ui))
         }
         None => ("finish", msg::LESSON_LEAVE, leave(ui)),
     };

@@ -4,9 +4,10 @@
 //! an engine instance of its own, so that a job cannot disturb the running cluster and can be stopped.
 
 use crate::Input;
-use crate::lesson::{Lang, LessonSummary, Line, Recap, Selected, Variant};
+use crate::lesson::{Lang, LessonSummary, Line, Recap, Selected, Track, Variant};
 use crate::slides::{Deck, Refusal, Script};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use std::fmt;
 
 /// Splits an assignment into its exercises, each with the number of lines before it. Empty documents are skipped.
@@ -37,6 +38,39 @@ pub fn followed_lesson(exercise: &str) -> Option<&str> {
 /// Reports whether a built-in lesson has the line `essential: true`.
 pub fn is_essential(exercise: &str) -> bool {
     name_after(exercise, "essential:") == Some("true")
+}
+
+/// Reports whether a built-in lesson has the line `focused: true`.
+pub fn is_focused(exercise: &str) -> bool {
+    name_after(exercise, "focused:") == Some("true")
+}
+
+/// Returns the track of a built-in lesson, from a line of the form `track: NAME`.
+pub fn track_of(exercise: &str) -> Option<Track> {
+    Track::ALL.into_iter().find(|track| name_after(exercise, "track:") == Some(track.id()))
+}
+
+/// Returns the index of the file that has a built-in lesson, or else of the one that `replaces` it.
+pub fn find_lesson(id: &str, course: &[String]) -> Option<usize> {
+    let own = course.iter().position(|text| exercise_id(text) == Some(id));
+    own.or_else(|| course.iter().position(|text| names_after(text, "replaces:").any(|former| former == id)))
+}
+
+/// Returns the indexes of the files of the lessons that a built-in one `follows` or `builds_on`, directly or not.
+pub fn prerequisites(exercise: &str, course: &[String]) -> BTreeSet<usize> {
+    let (mut found, mut open) = (BTreeSet::new(), vec![exercise]);
+    while let Some(text) = open.pop() {
+        let ids = names_after(text, "builds_on:").chain(followed_lesson(text));
+        let new = ids.filter_map(|id| find_lesson(id, course)).filter(|index| found.insert(*index));
+        open.extend(new.map(|index| course[index].as_str()));
+    }
+    found
+}
+
+/// Returns the names in a line of the form `FIELD: [NAME, NAME]`.
+fn names_after<'a>(exercise: &'a str, field: &str) -> impl Iterator<Item = &'a str> + use<'a> {
+    let list = exercise.lines().find_map(|line| line.strip_prefix(field)?.split(['[', ']']).nth(1));
+    list.into_iter().flat_map(|list| list.split(',').map(str::trim))
 }
 
 fn name_after<'a>(exercise: &'a str, field: &str) -> Option<&'a str> {

@@ -1,8 +1,8 @@
 //! The learner's name, assignments and progress. They outlast the running cluster.
 
 use protocol::host::Boot;
-use protocol::lesson::LessonSummary;
-use protocol::teach::{exercise_id, exercises, followed_lesson, is_essential};
+use protocol::lesson::{LessonSummary, Track};
+use protocol::teach::{exercise_id, exercises, followed_lesson, is_essential, track_of};
 pub use protocol::worker::{LessonProgress, RunningLesson};
 
 use crate::learn::assignment::{self, Assignment, Exercise};
@@ -240,7 +240,7 @@ impl Course {
     }
 
     /// Reports whether the progress has arrived, and is not that of an earlier list of files.
-    fn knows_progress(&self) -> bool {
+    pub(super) fn knows_progress(&self) -> bool {
         !self.built_in.is_empty() && self.progress.len() == self.assigned().count() + self.built_in.len()
     }
 
@@ -278,7 +278,8 @@ impl Course {
         assigned.or(self.running_built_in(id).map(|index| &self.built_in[index]))
     }
 
-    /// Returns what follows the running lesson, which has this ID, in its assignment or in the course.
+    /// Returns what follows the running lesson, which has this ID, in its assignment or in the course. Where nothing
+    /// does, Learn has [`Course::suggestions`].
     pub fn next(&self, id: &str) -> Option<Next> {
         if let Some((assignment, index)) = self.position() {
             return assignment
@@ -286,13 +287,18 @@ impl Course {
                 .get(index + 1)
                 .map(|_| Next::Exercise(assignment.clone(), index + 1));
         }
-        // The first hour and the other lessons are separate paths, although their files are mixed.
+        // The first hour is one path, although its files are among the others. So is each track.
+        let path = |index: usize| {
+            let text = &self.built_in[index];
+            (!is_essential(text)).then(|| track_of(text))
+        };
         let running = self.running_built_in(id)?;
-        let is_on_path =
-            |index: &usize| is_essential(&self.built_in[*index]) == is_essential(&self.built_in[running]);
-        let index = (running + 1..self.built_in.len()).find(is_on_path)?;
-        let is_challenge = followed_lesson(&self.built_in[index]).is_some();
-        Some(if is_challenge { Next::Challenge(index) } else { Next::Lesson(index) })
+        let index = (running + 1..self.built_in.len()).find(|index| path(*index) == path(running))?;
+        if followed_lesson(&self.built_in[index]).is_some() {
+            return Some(Next::Challenge(index));
+        }
+        let is_ready = self.missing(index).iter().all(|missing| *missing == running);
+        (is_ready && path(index) != Some(Some(Track::Incidents))).then_some(Next::Lesson(index))
     }
 }
 

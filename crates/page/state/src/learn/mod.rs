@@ -4,6 +4,7 @@ pub mod assignment;
 pub mod catalog;
 pub mod course;
 pub mod failure;
+pub mod readiness;
 
 use protocol::scenario::Example;
 

@@ -4,7 +4,7 @@ use i18n::Lang;
 use protocol::host::Boot;
 use protocol::lesson::Variant;
 use protocol::slides::Script;
-use protocol::teach::{Job, JobResult, exercise_id};
+use protocol::teach::{Job, JobResult, exercise_id, find_lesson};
 use protocol::worker::{NoticeKind, Request};
 use serde_bytes::ByteBuf;
 
@@ -178,7 +178,7 @@ impl Page {
 
     pub(super) fn use_lessons(&mut self, purpose: LessonUse) {
         let all = self.session.course.built_in.clone();
-        let named = |id: &str| all.iter().find(|text| exercise_id(text) == Some(id));
+        let named = |id: &str| find_lesson(id, &all).map(|index| &all[index]);
         match purpose {
             LessonUse::List => {}
             LessonUse::StartNumbered(number) => {
