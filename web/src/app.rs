@@ -185,7 +185,7 @@ fn frame(props: &Props) -> Html {
                             if has_menu && menu_in_top_bar {
                                 <ViewMenu ui={ui.clone()} current={view.view_kind} />
                             }
-                            if !is_focused || layout.transport {
+                            if !is_focused || layout.transport || view.frame.lesson.needs.status {
                                 { status.clone() }
                             }
                         </TopBar>

@@ -91,7 +91,7 @@ pub fn dock(props: &Props) -> Html {
     let other_endpoint = session
         .network()
         .other_endpoint()
-        .filter(|_| !session.in_first_hour())
+        .filter(|_| !session.in_focused_lesson())
         .map(|m| (m.name.clone(), m.client_url.clone()));
     let file_buttons = visible(Tab::Editor).then(|| {
         html! { <FileButtons ui={ui.clone()} doc={view.editor.doc.clone()} ready={session.has_cluster()} /> }

@@ -97,7 +97,7 @@ pub fn main(
                 stepper: view.stepper.clone(),
                 live,
             };
-            let holds = if session.in_first_hour() { Vec::new() } else { session.now.holds.clone() };
+            let holds = if session.in_focused_lesson() { Vec::new() } else { session.now.holds.clone() };
             html! { <Overview {scene} {holds} is_stopped={!session.in_real_time()} {size} /> }
         }
         ViewKind::Changes => html! {

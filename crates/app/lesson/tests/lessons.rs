@@ -28,10 +28,7 @@ fn files() -> Vec<PathBuf> {
 fn main() -> ExitCode {
     let lesson = |file: PathBuf| {
         let name = format!("lessons/{}", file.file_stem().expect("a file name").display());
-        Trial::test(name, move || {
-            let earlier = files().into_iter().take_while(|other| *other != file).map(std::fs::read_to_string);
-            check(&std::fs::read_to_string(&file)?, &earlier.collect::<Result<Vec<_>, _>>()?)
-        })
+        Trial::test(name, move || check(&std::fs::read_to_string(&file)?))
     };
     let presented = |file: PathBuf| {
         let name = format!("slides/{}", file.file_stem().expect("a file name").display());
@@ -46,18 +43,20 @@ fn main() -> ExitCode {
         Trial::test("the_files_are_in_the_order_of_their_tracks", the_files_are_in_the_order_of_their_tracks),
         Trial::test("each_lesson_is_followed_by_its_challenge", each_lesson_is_followed_by_its_challenge),
         Trial::test("a_lesson_builds_on_earlier_ones", a_lesson_builds_on_earlier_ones),
+        Trial::test("half_of_the_actions_are_the_learners_own", half_of_the_actions_are_the_learners_own),
         Trial::test("template_is_valid", || {
-            check(&include_str!("../new.yaml").replace("id: NAME", "id: new"), &[])
+            check(&include_str!("../new.yaml").replace("id: NAME", "id: new"))
         }),
     ]);
     libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
 }
 
-/// Plays a lesson under the strict rules. `earlier` has the files before it.
-fn check(text: &str, earlier: &[String]) -> Result<(), Failed> {
+/// Plays a lesson under the strict rules.
+fn check(text: &str) -> Result<(), Failed> {
+    let course = files().into_iter().map(std::fs::read_to_string).collect::<Result<Vec<_>, _>>()?;
     let is_full = std::env::var_os("ETCDSCOPE_FULL").is_some();
     let check = if is_full { lesson::check::check } else { lesson::check::check_solutions };
-    let problems: Vec<_> = [check(text, Rules::Strict), lesson::check::vocabulary::check(text, earlier)]
+    let problems: Vec<_> = [check(text, Rules::Strict), lesson::check::vocabulary::check(text, &course)]
         .concat()
         .iter()
         .map(ToString::to_string)
@@ -86,6 +85,16 @@ fn correct_options_are_balanced() -> Result<(), Failed> {
     Ok(())
 }
 
+fn half_of_the_actions_are_the_learners_own() -> Result<(), Failed> {
+    let parse = |file| lesson::Lesson::parse(&std::fs::read_to_string(file).expect("a lesson is text"));
+    let all = files().into_iter().map(|file| parse(file).expect("a valid lesson"));
+    let guided = all.filter(|lesson| lesson.is_focused && !lesson.is_challenge);
+    let counts: Vec<_> = guided.map(|lesson| (lesson.own_actions(), lesson.id)).collect();
+    let (own, all) = counts.iter().fold((0, 0), |sum, ((own, all), _)| (sum.0 + own, sum.1 + all));
+    assert!(own * 2 >= all, "{own} of {all}: {counts:?}");
+    Ok(())
+}
+
 fn the_files_are_in_the_order_of_their_tracks() -> Result<(), Failed> {
     let parse = |file| lesson::Lesson::parse(&std::fs::read_to_string(file).expect("a lesson is text"));
     let tracks: Vec<_> = files().into_iter().map(|file| parse(file).expect("a valid lesson").track).collect();
@@ -99,10 +108,12 @@ fn each_lesson_is_followed_by_its_challenge() -> Result<(), Failed> {
     while let Some(lesson) = all.next() {
         assert_eq!(lesson.follows, None, "{} is not after its lesson", lesson.id);
         assert_eq!(lesson.is_challenge, lesson.track == Some(Track::Incidents), "{}", lesson.id);
-        if !matches!(lesson.track, Some(Track::Tour | Track::Incidents)) {
+        // A lesson with a recap of its own ends there: the tour, and one whose challenge is an incident.
+        if lesson.recap.is_none() {
             let challenge = all.next().filter(|next| next.follows.as_ref() == Some(&lesson.id));
             let challenge = challenge.ok_or(format!("{} has no challenge", lesson.id))?;
-            assert_eq!(challenge.is_essential, lesson.is_essential, "{}", lesson.id);
+            let kind = |lesson: &lesson::Lesson| (lesson.is_essential, lesson.is_focused);
+            assert_eq!(kind(&challenge), kind(&lesson), "{}", lesson.id);
             let limit = if lesson.is_essential { 10 } else { 12 };
             assert!(lesson.minutes + challenge.minutes <= limit, "{} takes too long", lesson.id);
         }

@@ -31,7 +31,7 @@ fn check(files: &[String], rules: Rules) -> Result<bool, String> {
         let problems = text.as_ref().map(|text| {
             let mut problems = lesson::check::check(text, rules);
             if rules == Rules::Strict {
-                problems.extend(lesson::check::vocabulary::check(text, &files_before(file.as_ref())));
+                problems.extend(lesson::check::vocabulary::check(text, &files_beside(file.as_ref())));
             }
             problems
         });
@@ -48,13 +48,14 @@ fn check(files: &[String], rules: Rules) -> Result<bool, String> {
     Ok(all_valid)
 }
 
-/// Reads the YAML files whose names come before this one's in its folder: the earlier lessons of its course.
-fn files_before(file: &std::path::Path) -> Vec<String> {
+/// Reads the YAML files in this one's folder, in the order of their names: the lessons of its course.
+fn files_beside(file: &std::path::Path) -> Vec<String> {
     let file = file.canonicalize().unwrap_or_default();
     let folder = file.parent().and_then(|folder| folder.read_dir().ok());
-    let paths = folder.into_iter().flatten().flatten().map(|entry| entry.path());
-    let earlier = paths.filter(|path| *path < file && path.extension().is_some_and(|e| e == "yaml"));
-    earlier.filter_map(|path| std::fs::read_to_string(path).ok()).collect()
+    let mut paths: Vec<_> = folder.into_iter().flatten().flatten().map(|entry| entry.path()).collect();
+    paths.retain(|path| path.extension().is_some_and(|e| e == "yaml"));
+    paths.sort();
+    paths.into_iter().filter_map(|path| std::fs::read_to_string(path).ok()).collect()
 }
 
 fn solve(file: &str, learner: Option<String>) -> Result<(), String> {

@@ -26,12 +26,21 @@ pub struct Exercise<E = String> {
     pub title: Text<E>,
     /// The part of the course that a built-in lesson belongs to.
     pub track: Option<Name<Track>>,
-    /// Hides the controls that a step does not use, as in the first hour.
+    /// Makes it part of the first hour, and implies `focused`.
     #[serde(default)]
     pub essential: bool,
+    /// Hides the views and controls that a step does not use.
+    #[serde(default)]
+    pub focused: bool,
     /// The IDs of the built-in lessons to take before this one.
     #[serde(default)]
     pub builds_on: Vec<String>,
+    /// The IDs of the glossary's terms that it introduces.
+    #[serde(default)]
+    pub teaches: Vec<String>,
+    /// The IDs of the former built-in lessons whose links lead to this one.
+    #[serde(default)]
+    pub replaces: Vec<String>,
     pub minutes: Option<Number<1, 240>>,
     /// What it answers; shown in the list of lessons.
     pub question: Option<Text<E>>,
@@ -128,6 +137,9 @@ pub struct ExerciseStep<E = String> {
     /// The step is about a sequence, so the page offers Play and Replay.
     #[serde(skip_serializing_if = "Not::not")]
     pub sequence: bool,
+    /// The step uses the cluster's status, which a focused lesson otherwise hides.
+    #[serde(skip_serializing_if = "Not::not")]
+    pub status: bool,
     /// Makes this step's goals a live checklist, which must all hold at once.
     #[serde(skip_serializing_if = "Not::not")]
     pub challenge: bool,

@@ -401,9 +401,9 @@ impl Session {
             && self.teach.editor.is_previewed_by(self.cluster_number)
     }
 
-    /// Reports whether a lesson of the first hour runs. Notices with terms that it does not introduce are left out.
-    pub fn in_first_hour(&self) -> bool {
-        self.lesson.as_ref().is_some_and(|lesson| lesson.about.is_essential)
+    /// Reports whether a focused lesson runs. Notices with terms that it does not introduce are left out.
+    pub fn in_focused_lesson(&self) -> bool {
+        self.lesson.as_ref().is_some_and(|lesson| lesson.about.is_focused)
     }
 
     /// Whether a challenge and its cluster have both arrived.

@@ -92,9 +92,9 @@ pub fn item(t: T, status: Status, content: Html) -> Html {
     }
 }
 
-/// Says what is true now of a goal, or which value was accepted.
+/// Says what is true now of a goal, or which value was accepted, and offers the view that shows it.
 fn reading(props: &Props, render: Render, action: &Action) -> Option<Html> {
-    let (t, now) = (props.ui.t, action.now.as_ref()?);
+    let t = props.ui.t;
     let show = action.show.clone().filter(|_| action.status == ActionStatus::Current).map(|view| {
         let onclick = props.ui.on(LessonIntent::OpenView(Box::new(view)));
         html! {
@@ -104,17 +104,14 @@ fn reading(props: &Props, render: Render, action: &Action) -> Option<Html> {
             </>
         }
     });
-    Some(html! {
-        <p class="label" data-cell="reading">
-            { match now {
-                Reading::Known(value) if action.kind == ActionKind::Enter => render(value),
-                Reading::Known(text) => html! { <>{ t.s(msg::LESSON_NOW) }{ " " }{ render(text) }</> },
-                Reading::Unknown if action.kind == ActionKind::Enter => t.s(msg::LESSON_NOW_NO_VALUE).into(),
-                Reading::Unknown => html! { <>{ t.s(msg::LESSON_NOW) }{ " " }{ t.s(msg::LESSON_NOW_UNKNOWN) }</> },
-            } }
-            { show }
-        </p>
-    })
+    let now = action.now.as_ref().map(|now| match now {
+        Reading::Known(value) if action.kind == ActionKind::Enter => render(value),
+        Reading::Known(text) => html! { <>{ t.s(msg::LESSON_NOW) }{ " " }{ render(text) }</> },
+        Reading::Unknown if action.kind == ActionKind::Enter => t.s(msg::LESSON_NOW_NO_VALUE).into(),
+        Reading::Unknown => html! { <>{ t.s(msg::LESSON_NOW) }{ " " }{ t.s(msg::LESSON_NOW_UNKNOWN) }</> },
+    });
+    (now.is_some() || show.is_some())
+        .then(|| html! { <p class="label" data-cell="reading">{ now }{ show }</p> })
 }
 
 fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
@@ -220,8 +217,8 @@ fn button(props: &Props, render: Render, action: &Action) -> Option<Html> {
         Offer::Run(1, _) => ("run", t.s(msg::LESSON_RUN).to_owned()),
         Offer::Run(terminal, _) => ("run", say!(t, msg::LESSON_RUN_IN, n = terminal)),
         Offer::Interrupt(terminal) => ("interrupt", say!(t, msg::LESSON_INTERRUPT, n = terminal)),
-        // The first hour does not show the control whose label it would have.
-        Offer::Control(_) if props.lesson.about.is_essential => ("control", t.s(msg::LESSON_RUN).to_owned()),
+        // A focused lesson does not show the control whose label it would have.
+        Offer::Control(_) if props.lesson.about.is_focused => ("control", t.s(msg::LESSON_RUN).to_owned()),
         Offer::Control(inputs) => {
             let mut labels: Vec<_> = i18n::lesson::controls(t, inputs).into_iter().map(|c| c.label).collect();
             labels.dedup();

@@ -41,7 +41,7 @@ pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
         minutes: lesson.minutes,
         steps: lesson.steps.len() as u16,
         has_variables: !lesson.variables.is_empty(),
-        is_essential: lesson.is_essential,
+        is_focused: lesson.is_focused,
         is_challenge: lesson.is_challenge,
         follows: lesson.follows.clone(),
     }
@@ -177,6 +177,7 @@ impl StepRenderer<'_> {
             },
             command: current.and_then(|action| self.command_of_solution(action)),
             is_sequence: step.sequence,
+            uses_status: step.status,
             replay: self.replay().filter(|_| step.sequence),
             blocking_command: blocking
                 .filter(|line| current.is_some() && !self.offers(line))

@@ -7,7 +7,7 @@ use super::view::view;
 use crate::goal::expression::{Expression, Move, Template, Text, View};
 use apimachinery::json::Json;
 use protocol::TermId;
-use protocol::lesson::SentRequest;
+use protocol::lesson::{Inline, SentRequest};
 use script::{Action, Fault, OneOrMore, Request, Shortcut};
 use trace::Phase;
 
@@ -207,9 +207,23 @@ impl ActionSpec {
         matches!(self.kind, Kind::Find(_))
     }
 
-    /// Reports whether the learner has to do it, where the other kinds need only a button or a selection.
-    pub fn is_own(&self) -> bool {
-        matches!(self.kind, Kind::Goal(_) | Kind::Enter | Kind::Run(OfferedCommand { is_typed: true, .. }))
+    /// Reports whether the learner has to type, select or choose something, where the other kinds need only a button.
+    pub fn needs_input(&self) -> bool {
+        matches!(
+            self.kind,
+            Kind::Goal(_) | Kind::Enter | Kind::Find(_) | Kind::Run(OfferedCommand { is_typed: true, .. })
+        )
+    }
+
+    /// Reports whether the learner has to find out how to do it. `introduction` is the text of its step.
+    pub fn is_own(&self, introduction: &Text) -> bool {
+        let Kind::Goal(solution) = &self.kind else { return self.kind == Kind::Enter };
+        let texts = self.text.iter().chain([introduction]);
+        let mut runs = texts.flat_map(|text| text.languages.en.line(&|_| String::new()));
+        !runs.any(|run| {
+            let (Inline::Code(code) | Inline::Command(code)) = run else { return false };
+            solution.iter().any(|m| matches!(m, Move::Line { line, .. } if is_same_line(line, &code)))
+        })
     }
 
     /// Returns everything that the learner may read about it.

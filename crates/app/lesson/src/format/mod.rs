@@ -43,11 +43,14 @@ pub struct Lesson {
     pub question: Text,
     /// The part of the course that a built-in lesson belongs to.
     pub track: Option<Track>,
-    /// Whether it belongs to the first hour: the tour, an essential lesson, or the challenge of one. The page then
-    /// hides what a step does not use, and the strict rules are stricter.
+    /// Whether it belongs to the first hour: the tour, an essential lesson, or the challenge of one.
     pub is_essential: bool,
+    /// Whether the page hides what a step does not use, as it does in the first hour.
+    pub is_focused: bool,
     /// The IDs of the built-in lessons that should be taken before it.
     pub builds_on: Vec<String>,
+    /// The IDs of the glossary's terms that it introduces.
+    pub teaches: Vec<String>,
     /// Whether it is a challenge: its `goals` must all be true at once, and the page gives no advice of its own.
     pub is_challenge: bool,
     /// The virtual seconds after which this challenge may no longer be solvable. The page shows it, and the check's
@@ -118,6 +121,8 @@ pub struct StepSpec {
     pub freeze: bool,
     /// The step is about a sequence, which the learner can play and replay.
     pub sequence: bool,
+    /// The step uses the cluster's status.
+    pub status: bool,
     /// What the step is about; by default the learner's last correct selection.
     pub evidence: Option<Evidence>,
     /// The takeaway, shown when the step has ended.
@@ -175,6 +180,13 @@ impl Lesson {
     /// Reports whether any step is a challenge.
     pub(crate) fn has_challenge(&self) -> bool {
         self.steps.iter().any(|step| step.is_challenge)
+    }
+
+    /// Counts the actions that are the learner's own, and all actions. An own action is a value to enter, or a goal
+    /// whose commands are not displayed.
+    pub fn own_actions(&self) -> (usize, usize) {
+        let all = || self.steps.iter().flat_map(|step| step.actions.iter().map(move |action| (step, action)));
+        (all().filter(|(step, action)| action.is_own(&step.text)).count(), all().count())
     }
 
     /// Returns the name that the variables were drawn from, if any.
@@ -339,7 +351,9 @@ fn lesson(file: Exercise<Expression>, node: &Node) -> Lesson {
     Lesson {
         id: file.id,
         is_essential: file.essential,
+        is_focused: file.focused || file.essential,
         builds_on: file.builds_on,
+        teaches: file.teaches,
         is_challenge: file.challenge,
         deadline: deadline.flatten(),
         follows: file.follows,
@@ -446,6 +460,7 @@ fn step(step: ExerciseStep<Expression>, node: &Node) -> Option<StepSpec> {
         stop,
         freeze: step.freeze,
         sequence: step.sequence,
+        status: step.status,
         keep: step.keep,
         advice: step.advice,
         claims: step.claims,

@@ -8,6 +8,8 @@ use protocol::lesson::{Inline, Track};
 
 /// The most steps of the tour or of an essential lesson.
 const ESSENTIAL_STEPS: usize = 4;
+/// The least share of a focused lesson's actions that are the learner's own, in percent.
+const OWN_ACTIONS: usize = 40;
 
 /// Reports what a built-in lesson or challenge must not lack or have. `root` is its document.
 pub fn check(lesson: &Lesson, root: &Node) {
@@ -40,8 +42,14 @@ pub fn check(lesson: &Lesson, root: &Node) {
         "solution",
         "a built-in lesson has its solutions in its actions",
     );
-    let needs_thought = lesson.steps.iter().flat_map(|step| &step.actions).any(|a| a.is_find() || a.is_own());
-    require(needs_thought, "steps", "can be finished by pressing buttons");
+    let (own, all) = lesson.own_actions();
+    if lesson.is_focused && own * 100 < all * OWN_ACTIONS {
+        let message =
+            format!("only {own} of {all} actions are a value, or a goal whose command is not displayed");
+        root.get("steps").report(message);
+    }
+    let needs_input = lesson.steps.iter().flat_map(|step| &step.actions).any(ActionSpec::needs_input);
+    require(needs_input, "steps", "can be finished by pressing buttons");
     for (index, (step, node)) in lesson.steps.iter().zip(root.get("steps").items()).enumerate() {
         check_step(step, &node);
         check_taps(lesson, index, &node);
@@ -99,7 +107,7 @@ fn check_taps(lesson: &Lesson, index: usize, node: &Node) {
     }
 }
 
-/// Checks that a lesson of the first hour is short, and that the learner does most of it.
+/// Checks that a lesson of the first hour is short, and needs no `sed`.
 fn check_essential(lesson: &Lesson, root: &Node) {
     let actions = || lesson.steps.iter().flat_map(|step| &step.actions);
     let moves = actions().flat_map(|action| match &action.kind {
@@ -126,12 +134,6 @@ fn check_essential(lesson: &Lesson, root: &Node) {
     }
     if lesson.steps.len() > ESSENTIAL_STEPS {
         root.get("steps").report(format!("an essential lesson has at most {ESSENTIAL_STEPS} steps"));
-    }
-    let all = actions().count() + lesson.steps.iter().filter(|step| step.predict.is_some()).count();
-    let own = actions().filter(|action| action.is_own()).count();
-    if own * 2 < all {
-        let message = format!("only {own} of {all} actions and predictions are `goal`, `enter` or `typed`");
-        root.get("steps").report(message);
     }
 }
 

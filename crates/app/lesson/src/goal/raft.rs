@@ -28,6 +28,7 @@ pub fn raft(session: &Session) -> Value {
         ("term", Value::Int(leader.map_or(0, |leader| leader.term as i64))),
         ("voters", names(cluster.voters())),
         ("in_sync", names(cluster.voters().filter(is_in_sync))),
+        ("isolated", names(cluster.members.iter().filter(|m| network.is_isolated(m)))),
         ("quorum", Value::Int(cluster.quorum() as i64)),
     ])
 }

@@ -188,7 +188,7 @@ impl Teacher {
         if !shown.text.is_empty() {
             self.writer.next.caption = lead(&shown.text);
         }
-        let asks = action.is_own() || action.is_find() || action.kind == Kind::Wait;
+        let asks = action.needs_input() || action.kind == Kind::Wait;
         match &action.kind {
             Kind::Enter if self.enter_value(step, Some(n as u16 + 1)) => return,
             _ if asks && !shown.text.is_empty() => self.writer.push(),

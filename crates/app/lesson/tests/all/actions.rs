@@ -413,7 +413,7 @@ fn an_exercise_that_predates_read_accepts_it_for_key_and_for_a_failed_admission(
 }
 
 #[test]
-fn an_essential_lesson_is_mostly_the_learners_own_work() {
+fn a_focused_lesson_is_largely_the_learners_own_work() {
     let essential = |actions: &str| {
         let text = format!(
             "{{format: 1, id: a, title: $, question: $, track: storage, essential: true, minutes: 1, \
@@ -423,14 +423,17 @@ fn an_essential_lesson_is_mostly_the_learners_own_work() {
     };
     let put =
         |key: &str, more: &str| format!("{{run: etcdctl put {key} 1, cel: 'key(\"{key}\") != null'{more}}}");
-    let typed = put("/a", ", typed: true");
-    assert_eq!(essential(&[typed.clone(), put("/b", "")].join(", ")), [""; 0]);
+    let goal = |text: &str| {
+        format!("{{goal: 'key(\"/a\") != null', text: {text}, hints: [$], solution: [etcdctl put /a 1]}}")
+    };
+    assert_eq!(essential(&[goal("$"), put("/b", "")].join(", ")), [""; 0]);
+    let only = |own, all| {
+        format!("steps: only {own} of {all} actions are a value, or a goal whose command is not displayed")
+    };
+    assert_eq!(essential(&[goal("$"), put("/b", ""), put("/c", ", typed: true")].join(", ")), [only(1, 3)]);
+    assert!(essential(&goal("{en: '`etcdctl put /a 1`', ko: a, ja: a}")).contains(&only(0, 1)));
     assert_eq!(
-        essential(&[typed.clone(), put("/b", ""), put("/c", "")].join(", ")),
-        ["steps: only 1 of 3 actions and predictions are `goal`, `enter` or `typed`"]
-    );
-    assert_eq!(
-        essential(&typed.replace("put /a 1", "put /a 1 | sed s/a/b/")),
+        essential(&goal("$").replace("put /a 1", "put /a 1 | sed s/a/b/")),
         ["steps: an essential lesson changes files in the editor, and not with sed"]
     );
 }

@@ -93,8 +93,8 @@ pub struct LessonSummary {
     pub steps: u16,
     /// Whether each learner of an assignment gets a variant of their own.
     pub has_variables: bool,
-    /// Whether it belongs to the first hour: the tour, an essential lesson, or the challenge of one.
-    pub is_essential: bool,
+    /// Whether the page hides the views and controls that a step does not use.
+    pub is_focused: bool,
     /// Whether it is a task with a live checklist, instead of guided steps.
     pub is_challenge: bool,
     /// The ID of the lesson that this challenge ends.
@@ -213,6 +213,8 @@ pub struct Step {
     pub command: Option<u64>,
     /// Whether the step is about a sequence of phases, writes or messages, which the learner can play again.
     pub is_sequence: bool,
+    /// Whether the step uses the cluster's status, which a focused lesson otherwise hides.
+    pub uses_status: bool,
     /// The position before the sequence that has just run, and the inputs that start it again.
     pub replay: Option<(TimelinePosition, Vec<Input>)>,
     /// A command that has kept terminal 1 busy for seconds, unless the step has offered it.

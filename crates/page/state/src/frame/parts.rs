@@ -12,7 +12,7 @@
 use std::rc::Rc;
 
 use protocol::lesson::{
-    ActionKind, CacheTab, Evidence, EvidenceMark, Part, RaftTab, SelectionKind, Step, StorageTab,
+    ActionKind, CacheTab, Evidence, EvidenceMark, MetricsTab, Part, RaftTab, SelectionKind, Step, StorageTab,
     ViewSelection, ViewTab,
 };
 use protocol::worker::ClusterKind;
@@ -67,7 +67,9 @@ impl Tool {
         match selection.tab {
             Some(ViewTab::Raft(RaftTab::Sequence)) => Some(Tool::Sequence),
             Some(ViewTab::Raft(RaftTab::Guarantees)) => Some(Tool::Guarantees),
-            Some(ViewTab::Cache(CacheTab::Request | CacheTab::Reads)) => Some(Tool::Tabs),
+            Some(
+                ViewTab::Cache(CacheTab::Request | CacheTab::Reads) | ViewTab::Metrics(MetricsTab::Disk),
+            ) => Some(Tool::Tabs),
             Some(ViewTab::Storage(StorageTab::Space)) => Some(Tool::Chooser),
             Some(ViewTab::Storage(StorageTab::Maintenance)) => Some(Tool::Operations),
             _ => selection.stage.map(|_| Tool::Stages),
@@ -123,16 +125,16 @@ impl ViewParts {
         let has_panel = session.slides.show.is_none() && !view.cluster.is_recording;
         let lesson = session.lesson.as_ref().filter(|_| has_panel && session.kind != ClusterKind::Replay)?;
         let step = lesson.steps.get(view.step_being_read(lesson))?;
-        let is_essential = lesson.about.is_essential;
-        // The essentials have the detail once there is something to select.
+        let is_focused = lesson.about.is_focused;
+        // A focused lesson has the detail once there is something to select.
         let finds = step.actions.iter().any(|action| matches!(action.kind, ActionKind::Find(_)));
-        let detail = !is_essential || has_selection(view.view_kind, finds || view.cluster.picked.is_some());
-        Some(ViewParts { detail, ..ViewParts::of_step(step, is_essential, view.view_kind) })
+        let detail = !is_focused || has_selection(view.view_kind, finds || view.cluster.picked.is_some());
+        Some(ViewParts { detail, ..ViewParts::of_step(step, is_focused, view.view_kind) })
             .filter(|parts| *parts != Self::ALL)
     }
 
-    /// A step has the tools that it uses. A goal can be met in any way, of which the essentials teach only faults.
-    fn of_step(step: &Step, is_essential: bool, kind: ViewKind) -> ViewParts {
+    /// A step has the tools that it uses. A goal can be met in any way, of which a focused lesson offers only faults.
+    fn of_step(step: &Step, is_focused: bool, kind: ViewKind) -> ViewParts {
         let evidence = step.evidence.iter().map(|evidence| &evidence.view);
         let opened = || {
             step.view
@@ -145,7 +147,7 @@ impl ViewParts {
         for action in &step.actions {
             match &action.kind {
                 ActionKind::Control(inputs) => tools.extend(inputs.iter().filter_map(Tool::sending)),
-                ActionKind::Goal | ActionKind::Enter if !is_essential => return ViewParts::ALL,
+                ActionKind::Goal | ActionKind::Enter if !is_focused => return ViewParts::ALL,
                 ActionKind::Goal => tools.push(Tool::Faults),
                 ActionKind::Find(SelectionKind::Key) => tools.push(Tool::Chooser),
                 _ => {}
@@ -225,8 +227,8 @@ mod tests {
 
     #[test]
     fn a_step_has_the_tools_that_it_uses() {
-        let tools = |view, kinds, is_essential| {
-            ViewParts::of_step(&step(view, kinds), is_essential, ViewKind::Raft).tools
+        let tools = |view, kinds, is_focused| {
+            ViewParts::of_step(&step(view, kinds), is_focused, ViewKind::Raft).tools
         };
         let only = |tools: &[Tool]| Tools::Only(tools.into());
         let raft = || opening(ViewKind::Raft, "");

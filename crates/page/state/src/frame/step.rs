@@ -55,6 +55,7 @@ pub fn needs(step: &Step) -> LessonNeeds {
         selects,
         two_terminals: any(|kind| matches!(kind, ActionKind::Run { terminal: 2, .. })),
         transport: step.stop.is_some() || matches!(current, Some(ActionKind::Step(_))),
+        status: step.uses_status,
         terminal_first: in_terminal
             || typed_terminal(step).is_some()
             || matches!(current, Some(ActionKind::Goal | ActionKind::Enter)),
@@ -80,7 +81,7 @@ pub fn typed_terminal(step: &Step) -> Option<TermId> {
 /// Reports whether the page can hide the controls that the step being read does not use. A recap shows them all.
 pub fn is_focused(lesson: &Lesson, view: &View) -> bool {
     let is_step = view.step_being_read(lesson) < lesson.steps.len();
-    lesson.about.is_essential && is_step && view.shows_view() && !view.frame.presenting
+    lesson.about.is_focused && is_step && view.shows_view() && !view.frame.presenting
 }
 
 /// Reports whether the learner has yet to answer the prediction or to press the first button, and so needs no view.

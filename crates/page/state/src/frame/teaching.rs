@@ -29,7 +29,7 @@ pub struct Teaching {
     pub is_learner: bool,
     /// Whether the transport is needed to go on.
     pub controls_clock: bool,
-    /// Whether the frame hides the controls that the first hour does not use.
+    /// Whether the frame hides the views and controls that a focused lesson's step does not use.
     pub is_focused: bool,
     /// Whether any controls are hidden, if the step can do without some.
     pub hides_controls: Option<bool>,

@@ -26,6 +26,8 @@ pub struct LessonNeeds {
     pub two_terminals: bool,
     /// The transport is shown.
     pub transport: bool,
+    /// The cluster's status is shown, even in a focused lesson.
+    pub status: bool,
     /// The terminal's output matters more than the view, so it may take the view's height.
     pub terminal_first: bool,
     /// The learner is to find a key, so Keys must not select it.
