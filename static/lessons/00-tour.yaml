@@ -3,6 +3,7 @@ id: tour
 title: {en: The 5-minute tour, ko: 5분 둘러보기, ja: 5分のツアー}
 track: tour
 essential: true
+teaches: [key, revision, member, leader, controller, phase]
 minutes: 5
 question:
   en: Where does an object go after kubectl apply?
@@ -269,9 +270,9 @@ recap:
   - en: Each member has a copy, so etcd survives the crash of one, even the leader.
     ko: 멤버마다 사본이 있으므로, 리더를 포함해 하나가 멈춰도 etcd는 계속 동작합니다.
     ja: 各メンバーがコピーを持つため、リーダーを含むどの1台が落ちてもetcdは動き続けます。
-  - en: The full picture divides this path into nine *phases*. The next lesson starts there.
-    ko: 전체 그림은 이 경로를 9개의 *단계*(phase)로 나눕니다. 다음 실습은 그 그림에서 시작합니다.
-    ja: 詳しい図では、この経路を9つの*フェーズ*(phase)に分けます。次のレッスンは、その図から始まります。
+  - en: The full picture divides this path into nine *phases*. Lessons after the first hour look inside them.
+    ko: 전체 그림은 이 경로를 9개의 *단계*(phase)로 나눕니다. 각 단계는 핵심 실습 다음에 자세히 살펴봅니다.
+    ja: 詳しい図では、この経路を9つの*フェーズ*(phase)に分けます。それぞれの中身は、基本レッスンの後で学びます。
   commands:
   - kubectl apply -f FILE
   - kubectl get configmap NAME -o yaml

@@ -3,6 +3,7 @@ id: apply
 title: {en: Apply, ko: 적용, ja: 適用}
 track: storage
 essential: true
+teaches: [admission, default-value, validation]
 minutes: 6
 question:
   en: Does etcd store exactly what you wrote?
@@ -11,7 +12,7 @@ question:
 expressions:
   pod: object("pods", "default", "checkout")
   labeled: objects("pods", "default").exists(p, p.metadata.name == "checkout" && has(p.metadata.labels) && "team" in p.metadata.labels)
-world: {members: 3, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/pod.yaml: |
     apiVersion: v1
@@ -23,15 +24,14 @@ files:
       - name: app
         image: nginx:1.28
 setup:
-- kubectl create serviceaccount default
 - kubectl create configmap shop --from-literal=color=blue
 steps:
 - title: {en: What happens on the way?, ko: 가는 길에 무슨 일이 생길까요?, ja: 途中で何が起きるか}
   text:
-    en: "`pod.yaml` describes a Pod, which runs your shop's checkout. Each stop on the line is one phase of its way to etcd and back."
-    ko: "`pod.yaml` 파일은 상점의 결제 프로그램을 실행할 파드를 정의합니다. 선 위의 동그라미는 etcd에 다녀오는 동안 거치는 단계입니다."
-    ja: "`pod.yaml`は、ショップのレジを動かすPodの定義です。線の上の丸は、etcdとの往復で通るフェーズです。"
-  stage: {view: overview, tab: phases, open: ~/pod.yaml}
+    en: "`pod.yaml` describes a Pod, which runs your shop's checkout. The file has eight lines."
+    ko: "`pod.yaml` 파일은 상점의 결제를 담당하는 파드를 정의합니다. 파일은 여덟 줄입니다."
+    ja: "`pod.yaml`は、ショップの会計を動かすPodの定義です。ファイルは8行です。"
+  stage: {view: overview, tab: keys, key: /registry/pods/default/, field: status.phase, open: ~/pod.yaml}
   predict:
     question:
       en: What will etcd store?
@@ -42,9 +42,9 @@ steps:
     - {en: "Those, and many more", ko: 그 밖의 많은 필드까지, ja: それ以外の多くのフィールドも}
     right: 2
     why:
-      en: The API server completes an object before etcd gets it.
-      ko: API 서버가 오브젝트의 빈 곳을 채운 뒤에 etcd로 보냅니다.
-      ja: APIサーバーは、オブジェクトの足りない部分を補ってからetcdに渡します。
+      en: Most of these lines were not in your file.
+      ko: 출력된 줄의 대부분은 파일에 없던 것입니다.
+      ja: 表示された行のほとんどは、ファイルになかったものです。
   actions:
   - goal: readable("/registry/pods/default/checkout")
     text: {en: Apply `pod.yaml`, ko: "`pod.yaml` 파일을 적용하세요", ja: "`pod.yaml`を適用してください"}
@@ -55,12 +55,17 @@ steps:
     solution: [&apply kubectl apply -f pod.yaml]
     taps:
     - {text: {en: Apply the file, ko: 파일 적용, ja: ファイルを適用}, moves: [*apply]}
-  - step: admission
-    stage: {view: overview, phase: request}
+  - goal: new_requests.exists(r, r.resource == "pods" && r.code == 200) && last_command.exists(c, c.output.contains("dnsPolicy"))
     text:
-      en: Follow the Pod to the second stop
-      ko: 파드를 따라 두 번째 단계로 가세요
-      ja: Podを追って、2つ目の丸に進んでください
+      en: Print the stored Pod as YAML, and compare its length
+      ko: 저장된 파드를 YAML로 출력해 길이를 비교하세요
+      ja: 保存されたPodをYAMLで表示し、長さを比べてください
+    hints:
+    - en: "`kubectl get pod checkout -o yaml`"
+      ko: "`kubectl get pod checkout -o yaml`"
+      ja: "`kubectl get pod checkout -o yaml`"
+    solution: &print [kubectl get pod checkout -o yaml]
+    taps: [{text: {en: Print it, ko: 출력, ja: 表示}, moves: *print}]
   keep:
   - &stored
     text: {en: "`checkout` stays stored", ko: "`checkout` 파드가 유지됨", ja: "`checkout`が残っている"}
@@ -74,11 +79,11 @@ steps:
       ko: 편집한 내용을 되돌리고 원래 파일을 적용하세요.
       ja: 編集を取り消して、元のファイルを適用してください。
   claims: [size(<<pod>>.spec) > 5]
-  evidence: {phase: admission}
+  evidence: {output: dnsPolicy}
   after:
-    en: In *admission*, the API server adds fields and checks the result. The lines with `+` were not in your file.
-    ko: "*어드미션*(admission)은 API 서버가 필드를 추가하고 그 결과를 검사하는 단계입니다. `+` 표시가 있는 줄은 파일에 없던 내용입니다."
-    ja: "*アドミッション*(admission)では、APIサーバーがフィールドを加え、その結果を検査します。`+`の行は、ファイルになかった内容です。"
+    en: Before etcd gets an object, the API server adds fields and checks the result. That is *admission*. The `status` comes later, from the machine that runs the Pod.
+    ko: API 서버는 오브젝트를 etcd에 보내기 전에 필드를 추가하고 결과를 검사합니다. 이것이 *어드미션*(admission)입니다. `status` 필드는 파드를 실행하는 머신이 나중에 채웁니다.
+    ja: APIサーバーは、オブジェクトをetcdに渡す前に、フィールドを追加して結果を検査します。これが*アドミッション*(admission)です。`status`は、Podを動かすマシンが後から書き込みます。
 - title: {en: What did you leave out?, ko: 쓰지 않은 필드는 어떻게 될까요?, ja: 書かなかったフィールド}
   text:
     en: Your file does not say whether a stopped checkout should restart. That is the field `restartPolicy`.
@@ -134,11 +139,11 @@ steps:
     cel: new_requests.exists(r, r.resource == "configmaps" && r.code == 422)
   keep: [*stored]
   claims: ['key("/registry/configmaps/default/Order-1") == null']
-  evidence: {phase: admission}
+  evidence: {output: is invalid}
   after:
-    en: The request ended at the red stop, and never reached etcd.
-    ko: 요청은 빨간 단계에서 멈췄고, etcd에는 닿지 않았습니다.
-    ja: リクエストは赤い丸で止まり、etcdには届きませんでした。
+    en: The request never reached etcd, so the picture has no new key.
+    ko: 요청이 etcd까지 가지 않았으므로 그림에 새 키가 없습니다.
+    ja: リクエストはetcdに届かなかったので、図に新しいキーはありません。
 - title: {en: Does apply replace everything?, ko: 적용하면 전부 바뀔까요?, ja: 適用ですべて置き換わるのか}
   text:
     en: A label is a tag on an object. You add one without the file, and then apply the file again.
@@ -195,7 +200,7 @@ steps:
     ko: 파일에는 레이블이 없지만, 가장 최근 리비전에는 직접 붙인 레이블이 남아 있습니다.
     ja: ファイルにラベルはありませんが、最新のリビジョンには付けたラベルが残っています。
 also:
-- {step: 1, moves: [kubectl create -f pod.yaml]}
+- {step: 1, moves: [kubectl create -f pod.yaml, kubectl get pods -o json]}
 - {step: 2, moves: [kubectl get po/checkout -oyaml]}
 - {step: 3, moves: [kubectl create cm ORDER]}
 - step: 4

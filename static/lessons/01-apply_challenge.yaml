@@ -13,7 +13,7 @@ expressions:
   cart: objects("pods", "default").filter(p, p.metadata.name == "cart")
   labels: >-
     objects("pods", "default").filter(p, p.metadata.name == "cart" && has(p.metadata.labels)).map(p, p.metadata.labels)
-world: {members: 3, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
 files:
   ~/cart.yaml: |
     apiVersion: v1
@@ -26,8 +26,6 @@ files:
       containers:
       - name: app
         image: nginx:1.29
-setup:
-- kubectl create serviceaccount default
 commands:
 - kubectl apply -f FILE
 - kubectl label pod NAME LABEL=VALUE

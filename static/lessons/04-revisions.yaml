@@ -3,6 +3,7 @@ id: revisions
 title: {en: Revisions, ko: 리비전, ja: リビジョン}
 track: storage
 essential: true
+teaches: [resource-version, compaction]
 minutes: 6
 question:
   en: Can you get an old value back?

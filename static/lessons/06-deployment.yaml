@@ -3,6 +3,7 @@ id: deployment
 title: {en: Controllers, ko: 컨트롤러, ja: コントローラー}
 track: storage
 essential: true
+teaches: [scheduler, kubelet]
 minutes: 6
 question:
   en: Who turns a Deployment into Pods?

@@ -3,6 +3,7 @@ id: encryption
 title: {en: Encryption, ko: 암호화, ja: 暗号化}
 track: encryption
 essential: true
+teaches: [plaintext, encryption-at-rest, encryption-key, ciphertext]
 minutes: 6
 question:
   en: Who can read your Secrets?
@@ -94,9 +95,9 @@ steps:
     - {en: It is encrypted at once, ko: 바로 암호화됨, ja: すぐに暗号化される}
     right: 1
     why:
-      en: Only new writes are encrypted. Your new Secret is *ciphertext*, unreadable without the encryption key.
-      ko: 새로 쓰는 값만 암호화됩니다. 새 시크릿은 암호화 키 없이는 읽을 수 없는 *암호문*(ciphertext)입니다.
-      ja: 暗号化されるのは、新しい書き込みだけです。新しいSecretは、暗号鍵なしでは読めない*暗号文*(ciphertext)です。
+      en: "Only new writes are encrypted. Your new Secret is *ciphertext*: all that you can read is the name of the encryption key, `key1`."
+      ko: 새로 쓰는 값만 암호화됩니다. 새 시크릿은 *암호문*이어서, 읽을 수 있는 것은 암호화 키의 이름인 `key1`뿐입니다.
+      ja: 暗号化されるのは、新しい書き込みだけです。新しいSecretは*暗号文*で、読めるのは暗号鍵の名前`key1`だけです。
   actions:
   - control: &on
       encryption: |
@@ -111,17 +112,31 @@ steps:
               - name: key1
                 secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
           - identity: {}
-    text: {en: Turn encryption on, ko: 암호화를 켜세요, ja: 暗号化を有効にしてください}
+    text:
+      en: Turn encryption on, and watch the API server get its key
+      ko: 암호화를 켜고, API 서버에 암호화 키가 생기는 것을 보세요
+      ja: 暗号化を有効にし、APIサーバーに暗号鍵が入るのを見てください
     cel: <<encrypting>> && apiservers[0].ready
   - goal: <<others>>.exists(k, key(k).provider != "" && readable(k))
     text:
-      en: Create a second Secret, `mail`, and compare the two
-      ko: 두 번째 시크릿 `mail`도 생성하고 둘을 비교하세요
-      ja: 2つ目のSecret `mail`を作成し、2つを比べてください
+      en: Create a second Secret, `mail`
+      ko: 두 번째 시크릿 `mail`을 생성하세요
+      ja: 2つ目のSecret `mail`を作成してください
     hints:
     - {en: &create "`kubectl create secret generic mail --from-literal=token=xyz789`", ko: *create, ja: *create}
     solution: &mail [kubectl create secret generic mail --from-literal=token=xyz789]
     taps: [{text: {en: Create `mail`, ko: "`mail` 생성", ja: "`mail`を作成"}, moves: *mail}]
+  - goal: new_etcd_requests.exists(r, r.keys.exists(k, k in <<others>> && key(k).provider != "") && r.values.exists(v, v != ""))
+    text:
+      en: Read it with etcdctl too, and look for its token
+      ko: 이 시크릿도 etcdctl로 읽고 토큰을 찾아보세요
+      ja: これもetcdctlで読み込み、トークンを探してください
+    hints:
+    - en: "`etcdctl get /registry/secrets/default/mail`"
+      ko: "`etcdctl get /registry/secrets/default/mail`"
+      ja: "`etcdctl get /registry/secrets/default/mail`"
+    solution: &cipher [etcdctl get /registry/secrets/default/mail]
+    taps: [{text: {en: Read it, ko: 읽기, ja: 読み込む}, moves: *cipher}]
   keep:
   - &kept
     text: {en: "`payment` is kept", ko: "`payment` 시크릿이 유지됨", ja: "`payment`が残っている"}
@@ -135,7 +150,7 @@ steps:
   - when: last_command.exists(c, c.output.contains("already exists"))
     text: {en: Choose another name., ko: 다른 이름을 쓰세요., ja: 別の名前にしてください。}
   claims: ['key(<<payment>>).provider == ""']
-  evidence: {part: picture}
+  evidence: {output: "k8s:enc:"}
 - title: {en: How do you protect `payment`?, ko: "`payment` 시크릿은 어떻게 보호할까요?", ja: "`payment`を守るには"}
   text:
     en: It must be written again. Any change will do, even a label.

@@ -3,13 +3,15 @@ id: leader
 title: {en: Leader failure, ko: 리더 장애, ja: リーダー障害}
 track: replication
 essential: true
+teaches: [follower, quorum, election, candidate]
 minutes: 6
 question:
   en: Is a write lost when the leader crashes?
   ko: 리더에 장애가 나면 쓴 내용도 사라질까요?
   ja: リーダーがクラッシュすると、書き込みは失われるでしょうか。
 # With a long election timeout, a leader that is left alone still leads when the next command arrives.
-world: {members: 3, nodes: 0, controllers: false, etcd_flags: --election-timeout=10000 --heartbeat-interval=500}
+# With this seed, the member that is behind requests votes first, and is refused.
+world: {seed: 28, members: 3, nodes: 0, controllers: false, etcd_flags: --election-timeout=4000 --heartbeat-interval=500}
 expressions:
   color: object("configmaps", "default", "shop").data.color
   order: '"/registry/configmaps/default/order-1"'
@@ -75,10 +77,11 @@ steps:
     ja: 2台だけでも書き込みは成功しました。過半数のメンバーが保存すれば成功します。この過半数を*クォーラム*(quorum)と呼びます。
 - title: {en: What if the leader crashes?, ko: 리더에 장애가 나면 어떻게 될까요?, ja: リーダーがクラッシュしたら}
   text:
-    en: Without a leader, the members choose a new one in an *election*. Everyone then copies the winner.
-    ko: 리더가 없으면 멤버들은 *리더 선출*(election)로 새 리더를 뽑습니다. 나머지는 뽑힌 멤버의 내용을 따릅니다.
-    ja: リーダーがいなくなると、残ったメンバーが投票で次のリーダーを決めます。これが*リーダー選出*(election)です。ほかのメンバーは、新しいリーダーのデータに合わせます。
-  stage: {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color}
+    en: Without a leader, a member becomes a *candidate* and asks for votes. Such an *election* normally takes a second or two, but here it is slowed down.
+    ko: 리더가 없으면 멤버 하나가 *후보*(candidate)가 되어 표를 요청합니다. 이런 *리더 선출*(election)은 보통 1~2초면 끝나지만, 여기서는 느리게 진행됩니다.
+    ja: リーダーがいなくなると、メンバーが*候補*(candidate)になって投票を求めます。この*リーダー選出*(election)は通常1〜2秒で終わりますが、ここではゆっくり進みます。
+  stage: {view: overview, tab: election, key: /registry/configmaps/default/shop, field: data.color}
+  freeze: true
   remember:
     leader: leader
     missed: <<down>>[0]
@@ -132,6 +135,7 @@ steps:
     ko: 손님이 주문하려고 합니다. 이제 그림은 어느 멤버에 `order-1` 컨피그맵이 있는지 보여 줍니다.
     ja: お客さんが注文しようとしています。ここからの図は、どのメンバーにConfigMap `order-1`があるかを示します。
   stage: &order {view: overview, tab: copies, key: /registry/configmaps/default/order-1, field: metadata.name}
+  status: true
   freeze: true
   remember: {leader: leader}
   actions:
@@ -158,9 +162,9 @@ steps:
   claims: ['size(<<down>>) == 2', 'commands.exists(c, c.output.matches("Timeout|timed out|deadline exceeded"))']
   evidence: *picture
   after:
-    en: One of three is not a quorum, so the request timed out.
-    ko: 3개 중 1개는 쿼럼이 아니므로 요청이 타임아웃되었습니다.
-    ja: 3台中1台ではクォーラムにならないため、リクエストはタイムアウトしました。
+    en: One of three is not a quorum, so the request timed out. The status in the top bar lists “What works now”.
+    ko: 3개 중 1개는 쿼럼이 아니므로 요청이 타임아웃되었습니다. 상단 바의 상태를 누르면 ‘지금 동작하는 기능’이 나옵니다.
+    ja: 3台中1台ではクォーラムにならないため、リクエストはタイムアウトしました。上部バーの状態を押すと、「現在使える機能」を確認できます。
 - title: {en: Did that order fail?, ko: 그 주문은 실패한 걸까요?, ja: その注文は失敗したのか}
   text:
     en: kubectl reported an error, and will not try again.
@@ -180,7 +184,7 @@ steps:
     right: 2
     why:
       en: "{was.alone} had saved the write, and finished it once there was a quorum."
-      ko: "{was.alone} 멤버가 그 쓰기를 보관하고 있다가, 쿼럼이 되자 마무리했습니다."
+      ko: "{was.alone} 멤버가 그 쓰기를 보관하고 있다가, 쿼럼이 회복되자 쓰기를 확정했습니다."
       ja: "{was.alone}が書き込みを保存しており、クォーラムがそろった時点で完了させました。"
   actions:
   - goal: size(<<down>>) < 2

@@ -3,6 +3,7 @@ id: cache
 title: {en: Watch cache, ko: 워치 캐시, ja: Watchキャッシュ}
 track: reads
 essential: true
+teaches: [watch-cache, stale]
 minutes: 6
 question:
   en: Why can a list be out of date?

@@ -3,7 +3,11 @@
 use crate::actions::{plain, run};
 use crate::scripted;
 use lesson::{Move, Player};
-use protocol::lesson::{Lang, Miss, Selection, Step};
+use page_state::views::overview::picture;
+use predict::network::Network;
+use protocol::lesson::{Lang, Step};
+use protocol::query::{ReplicationQuery, SubscriptionId};
+use protocol::{Command, Event, ViewCommand};
 
 fn start(name: &str) -> Player {
     let path = format!("{}/../../../static/lessons/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
@@ -14,39 +18,49 @@ fn last_step(player: &Player) -> Step {
     player.engine.attempt().unwrap().render(player.engine.session(), Lang::En).steps.pop().unwrap()
 }
 
+/// Returns the lines below the members in the picture of an election.
+fn election(player: &mut Player) -> Vec<String> {
+    let query = ReplicationQuery { selected: None }.into();
+    player.engine.handle(Command::View(ViewCommand::Subscribe { id: SubscriptionId(1), query }));
+    let Some(Event::QueryResult { result, .. }) =
+        player.engine.take_events().into_iter().rfind(|e| matches!(e, Event::QueryResult { .. }))
+    else {
+        panic!("a result is sent at once")
+    };
+    let network = Network { cluster: &player.engine.session().probe().cluster(None), holds: &[] };
+    let replication = result.decode::<ReplicationQuery>().unwrap();
+    let lines = picture::election(i18n::T::default(), network, &replication);
+    lines.into_iter().map(|(_, line)| line).collect()
+}
+
 #[test]
 fn a_read_leaves_the_write_on_screen() {
+    let text = r#"{format: 1, id: a, title: A, world: {controllers: false}, steps: [{text: A, actions: [
+        {goal: 'key("/registry/configmaps/default/a") != null', text: B}, {step: admission}]}]}"#;
     for script in [
-        ["kubectl apply -f pod.yaml", "kubectl get pods"],
-        ["kubectl apply -f pod.yaml; kubectl get pods", "ls"],
+        ["kubectl create configmap a", "kubectl get configmaps"],
+        ["kubectl create configmap a; kubectl get configmaps", "ls"],
     ] {
-        let mut player = start("01-apply");
-        player.play(&scripted("answer: 1")).unwrap();
+        let mut player = Player::new(text).unwrap();
         script.into_iter().for_each(|line| run(&mut player, line));
         let shown = last_step(&player).request.into_iter().collect();
         let request = player.engine.session().probe().requests(u64::MAX, &shown, |_| true).remove(0);
-        assert_eq!((request.verb.as_str(), request.resource.as_str()), ("POST", "pods"));
+        assert_eq!((request.verb.as_str(), request.resource.as_str()), ("POST", "configmaps"));
     }
 }
 
 #[test]
-fn a_corrected_typo_is_part_of_the_history() {
-    let mut player = start("14-partitioned-leader");
-    let put = |value| {
-        let line = format!("etcdctl --endpoints=127.0.0.1:32379 put /owner {value}");
-        Move::line(1, &line, true)
-    };
-    assert_eq!(player.solve_step(0), Ok(true));
-    assert_eq!(player.play_step(1, &[put("carl"), put("carol")]), Ok(true));
-    assert_eq!(player.solve_step(2), Ok(true));
-    let [alice, carl, _] = player.engine.session().probe().history("/owner")[..] else {
-        panic!("three versions")
-    };
-    player.select(Selection::Revision { key: "/owner".into(), revision: alice });
-    assert!(matches!(last_step(&player).current().unwrap().1.miss, Some(Miss::Selected(_))));
-    player.select(Selection::Revision { key: "/owner".into(), revision: carl });
-    assert!(player.engine.attempt().unwrap().done);
-    assert!(plain(&last_step(&player).after).contains("carl"), "{:?}", last_step(&player).after);
+fn the_election_shows_the_refusal_and_then_the_vote() {
+    for (behind, other, reading) in [("m3", "m2", 1), ("m2", "m3", 1), ("m3", "m2", 47), ("m2", "m3", 47)] {
+        let mut player = start("13-leader");
+        let fault = |fault, member| scripted(&format!("{{fault: {fault}, member: {member}}}"));
+        let read = scripted(&format!("sleep: {reading}s"));
+        let write = Move::line(1, "kubectl patch configmap shop -p 'data: {color: blue}'", true);
+        assert_eq!(player.play_step(0, &[read, fault("crash", behind), write]), Ok(true));
+        assert_eq!(player.play_step(1, &[fault("crash", "m1"), fault("restart", behind)]), Ok(true));
+        let refusal = format!("{other} refuses to vote for {behind}, which is behind it.");
+        assert_eq!(election(&mut player), [refusal, format!("{behind} votes for {other}.")]);
+    }
 }
 
 #[test]

@@ -12,7 +12,7 @@ use page_state::page::{
 use page_state::stepper::Screen;
 use page_state::view::{View, ViewAction};
 use protocol::host::{self, Boot};
-use protocol::lesson::{LessonAction, Step};
+use protocol::lesson::Step;
 use protocol::worker::{self, Cause, ClusterKind, Start};
 use protocol::{Command, Event, Input, RunProgress, ViewKind};
 use session::Session;
@@ -153,10 +153,14 @@ fn the_primary_button_steps_through_a_write_and_nothing_is_stored_before_its_pha
 
 #[test]
 fn a_lesson_opens_each_step_and_a_double_click_skips_none() {
-    let mut browser = Browser::lesson(include_str!("../../../../../static/lessons/01-apply.yaml"));
-    assert_eq!(browser.page.view().editor.opening.as_deref(), Some("~/pod.yaml"));
-    browser.send(LessonAction::Choose { step: 1, option: 2 });
-    let line = "kubectl apply -f pod.yaml".into();
+    let mut browser = Browser::lesson(&format!(
+        r#"{{format: 1, id: a, title: A, files: {{~/b.yaml: '{CONFIG_MAP}'}}, steps: [
+        {{text: A, stage: {{view: overview, open: ~/b.yaml}}, actions: [
+          {{goal: 'key("/registry/configmaps/default/a") != null', text: B}}, {{step: admission}}]}},
+        {{text: C, stage: {{view: overview}}, actions: [{{run: kubectl get configmap a}}, {{enter: revision, text: D}}]}}]}}"#
+    ));
+    assert_eq!(browser.page.view().editor.opening.as_deref(), Some("~/b.yaml"));
+    let line = "kubectl apply -f b.yaml".into();
     browser.send(LessonIntent::Shortcut(vec![Input::TermLine { term: 1, line }]));
     assert_eq!(step::current_index(&browser.step().1), Some(1));
     while !browser.step().1.is_complete {
@@ -170,6 +174,6 @@ fn a_lesson_opens_each_step_and_a_double_click_skips_none() {
     browser.send(LessonIntent::Continue(0));
     assert_eq!((browser.step().0, browser.page.view().view_kind), (1, ViewKind::Overview));
     browser.take_offer();
-    assert_eq!(browser.typed.last().unwrap(), "kubectl get pod checkout -o yaml | grep restart");
+    assert_eq!(browser.typed.last().unwrap(), "kubectl get configmap a");
     assert_eq!(step::current_index(&browser.step().1), Some(1));
 }

@@ -87,7 +87,12 @@ fn results_keep_their_grades() {
     // Its command has the password that was drawn for the learner's name.
     assert_eq!(grades("result-with-variables.json", assigned("0.2.0")), [(2, 2)]);
     let course = MarkingSchemes { assigned: Vec::new(), built_in: built_in() };
-    assert_eq!(grades("progress.json", course), [(8, 8), (3, 3), (5, 10)]);
+    let graded = lesson::grade::grade(&read("0.3.0", "progress.json"), &course, Lang::En);
+    let outcome = |Work { grade, .. }| {
+        grade.refused.clone().or(grade.unverified.clone()).map_or(Ok(grade.goals()), Err)
+    };
+    let rewritten = r#"made with a different version of the lesson "leader""#.to_owned();
+    assert_eq!(graded.into_iter().map(outcome).collect::<Vec<_>>(), [Ok((8, 8)), Ok((3, 3)), Err(rewritten)]);
 }
 
 #[test]
