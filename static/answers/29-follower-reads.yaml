@@ -72,7 +72,6 @@ advice:
 
     kube-apiserverは、etcdのオブジェクトを線形化可能な読み込みで取得します。Kubernetesで古いオブジェクトが見える場合、通常の原因は[キャッシュ](answer:does-get-reach-etcd)です。
 lesson: linearizable-reads
-recaps: [stale-read]
 related: [does-get-reach-etcd, split-brain]
 upstream:
 - {title: etcd API guarantees, url: "https://etcd.io/docs/v3.7/learning/api_guarantees/"}

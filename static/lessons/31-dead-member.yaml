@@ -3,7 +3,8 @@ id: dead-member
 challenge: true
 title: {en: An etcd endpoint is unhealthy, ko: 비정상 etcd 엔드포인트, ja: etcdのエンドポイントが異常}
 track: incidents
-builds_on: [quorum]
+focused: true
+builds_on: [replace-member]
 minutes: 10
 question:
   en: Kubernetes works, but an etcd alert has been firing since last night's maintenance. Can you clear it?
@@ -37,7 +38,7 @@ steps:
     en: Since last night's maintenance, monitoring has reported an unhealthy etcd endpoint. No user has noticed anything yet. Find out what is wrong, and fix it.
     ko: 어젯밤 유지 보수 작업 이후 모니터링에 비정상 etcd 엔드포인트가 보고되고 있습니다. 사용자는 아직 이상을 느끼지 못합니다. 원인을 찾아 해결하세요.
     ja: 昨夜のメンテナンス以降、監視が異常なetcdエンドポイントを報告しています。利用者はまだ何も気付いていません。原因を調べて、修復してください。
-  stage: {view: keys, key: /registry/configmaps/default/orders}
+  stage: {view: overview, tab: keys, key: /registry/configmaps/default/, field: data}
   remember:
     revision: revision
     id: 'membership.filter(m, m.name == "m<<member>>")[0].id'

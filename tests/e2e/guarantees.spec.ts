@@ -4,10 +4,14 @@ import { PRIMARY } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
 import { CONCLUSION, stepTo } from "./support/stepping";
 import { memberFault, openTool } from "./support/raft";
+import { pack } from "./support/teaching";
 
 test("a stale read is drawn and links to its request, and every view names the cause", JOURNEY, async ({ open }) => {
-  // The lesson opens the panel on a cluster without an API server, so the read is that of an etcd client.
-  const app = await open({ path: "#lesson=stale-read" });
+  // The cluster has no API server, so the read is that of an etcd client.
+  const step = "{text: A, stage: {view: raft, tab: guarantees}, actions: [{control: {workload: start-with-faults}}]}";
+  const app = await open({
+    path: pack(`format: 1\nid: a\ntitle: A\nworld: {kube: false, members: 3}\nsteps: [${step}]\n`),
+  });
   const readIndex = app.locator('[data-safeguard="read-index"]');
   await app.click(readIndex);
   await expect(readIndex).not.toBeChecked();

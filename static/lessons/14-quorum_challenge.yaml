@@ -4,6 +4,7 @@ challenge: true
 follows: quorum
 title: {en: Stop a member without losing quorum, ko: 쿼럼을 잃지 않고 멤버 중지하기, ja: クォーラムを失わずにメンバーを停止する}
 track: replication
+focused: true
 minutes: 5
 variables:
 - {name: first, kind: choice, default: m2, choices: [m2, m3]}
@@ -18,7 +19,6 @@ expressions:
   removed: '["m1", "m2", "m3", "m4", "m5"].filter(n, !(n in ["<<first>>", "<<second>>"]) && membership.all(m, m.name != n))'
 world: {kube: false, members: 5}
 setup:
-- etcdctl put /config/mode live
 - {fault: crash, member: <<first>>}
 - {fault: crash, member: <<second>>}
 - {sleep: 6s}
@@ -31,16 +31,16 @@ steps:
     en: |-
       Two of these five members have lost their machines for good. Now the machine of m1 needs maintenance.
 
-      Prepare the cluster so that it can commit writes without m1. Then select m1, and press Crash.
+      Prepare the cluster so that it can write without m1. Then crash m1.
     ko: |-
       멤버 5개 중 2개의 머신이 완전히 고장 났습니다. 이제 m1의 머신도 점검해야 합니다.
 
-      m1 없이도 쓰기를 커밋할 수 있게 클러스터를 준비한 뒤, m1 멤버를 선택하고 ‘강제 종료’를 누르세요.
+      m1 없이도 쓰기가 되도록 클러스터를 준비한 뒤, m1 멤버를 강제 종료하세요.
     ja: |-
-      5台のメンバーのうち2台は、マシンが完全に故障しました。さらに、m1のマシンにもメンテナンスが必要です。
+      5台のうち2台は、マシンが完全に故障しました。さらに、m1のマシンも点検が必要です。
 
-      m1なしでも書き込みをコミットできるようにクラスターを準備し、m1を選択して「クラッシュ」を押してください。
-  stage: {view: raft}
+      m1がなくても書き込めるようにクラスターを準備してから、m1をクラッシュさせてください。
+  stage: {view: overview, tab: copies}
   goals:
   - text: {en: "Without m1, the running members are a quorum", ko: m1 없이도 실행 중인 멤버가 쿼럼을 이룸, ja: m1を除いても、過半数のメンバーが稼働している}
     cel: <<others>> >= <<quorum>>
@@ -48,7 +48,6 @@ steps:
       en: '{<<others>>} running besides m1; the quorum is {<<quorum>>}.'
       ko: 'm1 외에 {<<others>>}개 실행 중, 쿼럼은 {<<quorum>>}'
       ja: 'm1以外に{<<others>>}台が稼働、クォーラムは{<<quorum>>}台'
-    show: {view: raft}
   - text: {en: "m1 is stopped, and another member leads", ko: m1 멤버가 중지되고 다른 멤버가 리더임, ja: m1が停止し、別のメンバーがリーダーである}
     cel: members.exists(m, m.name == "m1" && m.role == "stopped") && leader != ""
     now:
@@ -71,9 +70,9 @@ steps:
   advice:
   - when: <<early>>
     text:
-      en: Without m1 there is no quorum. Select m1, and press its Restart button.
-      ko: m1 없이는 쿼럼이 없습니다. m1 멤버를 선택하고 ‘재시작’을 누르세요.
-      ja: m1がいないと過半数に届きません。m1を選択し、「再起動」を押してください。
+      en: Without m1 there is no quorum. Restart it.
+      ko: m1 없이는 쿼럼이 되지 않습니다. m1 멤버를 재시작하세요.
+      ja: m1がないとクォーラムに届きません。m1を再起動してください。
   - when: last_command.exists(c, c.line.matches("member remove +m[1-5]"))
     text:
       en: Use the ID, not the name. It is the first column of `etcdctl member list`.

@@ -4,6 +4,7 @@ challenge: true
 follows: partitioned-leader
 title: {en: Finish a failover during a partition, ko: 파티션 중에 장애 조치 끝내기, ja: 分断中にフェイルオーバーを完了する}
 track: replication
+focused: true
 minutes: 4
 variables:
 - {name: peer, kind: choice, default: m3, choices: [m3, m2, m4]}
@@ -18,23 +19,22 @@ setup:
 - {fault: heal, from: m1, to: <<peer>>, both: true}
 - etcdctl put /primary <<site>> || true
 commands:
-- etcdctl --endpoints=127.0.0.1:32379 put /owner carol
-- etcdctl --endpoints=127.0.0.1:32379 get /owner
+- etcdctl --endpoints=127.0.0.1:32379 put /color green
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: |-
-      A partition has split these five members, and cannot be repaired yet. A tool tried to write the name of a new site to `/primary`, and timed out. Finish its job.
+      A partition has split these five members, and cannot be repaired yet. A tool tried to move the shop to a new site by writing `/primary`, and timed out. Finish its job.
 
-      The port of m1 is 2379. Those of m2 to m5 are 22379, 32379, 42379 and 52379.
+      m1 is at `127.0.0.1:2379`. The ports of m2 to m5 are 22379, 32379, 42379 and 52379.
     ko: |-
-      멤버 5개가 파티션으로 나뉘었고 아직 복구할 수 없습니다. 도구가 `/primary` 키에 새 사이트의 이름을 쓰려다 타임아웃되었습니다. 이 작업을 마무리하세요.
+      파티션으로 멤버 5개가 갈라졌고, 아직 복구할 수 없습니다. 상점을 새 사이트로 옮기려고 `/primary` 키에 쓰던 도구가 타임아웃되었습니다. 그 작업을 마무리하세요.
 
-      m1의 포트는 2379번이고, m2~m5의 포트는 차례로 22379, 32379, 42379, 52379번입니다.
+      m1의 주소는 `127.0.0.1:2379`입니다. m2부터 m5까지의 포트는 22379, 32379, 42379, 52379입니다.
     ja: |-
-      5台のメンバーが分断され、まだ復旧できません。ツールが`/primary`に新しいサイトの名前を書き込もうとして、タイムアウトしました。この処理を完了させてください。
+      5台のメンバーが分断され、すぐには復旧できません。ショップを新しいサイトへ移すため`/primary`に書き込んだツールが、タイムアウトしました。その作業を完了させてください。
 
-      m1のポートは2379で、m2〜m5は順に22379、32379、42379、52379です。
+      m1のアドレスは`127.0.0.1:2379`です。m2〜m5のポートは、22379、32379、42379、52379です。
   stage: {view: raft}
   remember: {term: 'members[0].term', revision: revision}
   goals:
@@ -52,7 +52,6 @@ steps:
       en: '{string(key("/primary") == null ? "no such key" : key("/primary").text)}'
       ko: '{string(key("/primary") == null ? "키 없음" : key("/primary").text)}'
       ja: '{string(key("/primary") == null ? "キーなし" : key("/primary").text)}'
-    show: {view: raft}
   keep:
   - text: {en: The partition stays in place, ko: 파티션이 그대로 유지됨, ja: 分断が続いている}
     cel: <<minority>>.all(m, m.term <= was.term)
@@ -103,9 +102,9 @@ recap:
   - en: An isolated leader can add a write to its log, but never responds `OK`.
     ko: 고립된 리더는 쓰기를 로그에 추가할 수는 있지만 `OK` 응답은 보내지 않습니다.
     ja: 孤立したリーダーは、書き込みをログに追加できても、`OK`は返しません。
-  - en: When the partition ends, the new leader overwrites entries that conflict with its log. Logs are never merged.
-    ko: 파티션이 끝나면 새 리더가 자기 로그와 어긋나는 항목을 덮어씁니다. 로그는 병합되지 않습니다.
-    ja: 分断が解消すると、新しいリーダーが自分のログと食い違うエントリを上書きします。ログはマージされません。
+  - en: When the partition ends, the new leader overwrites entries that differ from its own. Logs are never merged.
+    ko: 파티션이 끝나면 새 리더가 자기 로그와 다른 항목을 덮어씁니다. 로그는 병합되지 않습니다.
+    ja: 分断が終わると、新しいリーダーは自分のログと異なるエントリを上書きします。ログが統合されることはありません。
   commands:
   - etcdctl --endpoints=HOST:2379 endpoint status -w table
   - etcdctl --endpoints=HOST:2379 endpoint health
