@@ -2,23 +2,25 @@ format: 1
 id: pages
 title: {en: Database pages, ko: 데이터베이스 페이지, ja: データベースのページ}
 track: operations
+focused: true
 builds_on: [revisions]
+teaches: [db-page, quota, free-page, tombstone]
 minutes: 5
 question:
   en: Does an update overwrite the old value on disk?
-  ko: 업데이트하면 디스크의 이전 값을 덮어쓸까요?
-  ja: 更新すると、ディスク上の古い値は上書きされるのでしょうか。
+  ko: 업데이트하면 디스크의 예전 값을 덮어쓸까요?
+  ja: 更新すると、ディスク上の古い値は上書きされる？
 world: {profile: kubeadm, members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 setup:
 - kubectl create secret generic db --from-literal=password=tangerine42
-- seq 6000 > data.txt
+- seq 6000 > products.txt
 - {sleep: 1s}
 steps:
 - title: {en: "Where is a value on disk?", ko: "값은 디스크의 어디에 있을까요?", ja: 値はディスクのどこにあるか}
   text:
-    en: etcd keeps all values in one file. Each square is one *db page* of it, with 4,096 bytes.
-    ko: etcd는 모든 값을 파일 하나에 보관합니다. 네모 하나가 4,096바이트짜리 *db 페이지*(page) 하나입니다.
-    ja: etcdは、すべての値を1個のファイルに保存します。四角の1つ1つが、4,096バイトの*dbページ*(page)です。
+    en: etcd keeps all values in one file, which may grow up to its *quota*. Each square is one *db page* of that file, with 4,096 bytes.
+    ko: etcd는 모든 값을 파일 하나에 보관하고, 이 파일은 *쿼터*까지 커질 수 있습니다. 사각형 하나가 그 파일의 4,096바이트짜리 *db 페이지* 하나입니다.
+    ja: etcdは、すべての値を1つのファイルに保存します。ファイルの上限が*クォータ*です。四角1つが、そのファイルの4,096バイトの*dbページ*1つです。
   stage: {view: storage, tab: pages}
   freeze: true
   keep:
@@ -42,7 +44,7 @@ steps:
       ko: 페이지보다 큰 값은 어떻게 저장될까요?
       ja: ページより大きい値は、どう保存されるでしょうか。
     options:
-    - {en: "In pieces, wherever a page is free", ko: 흩어진 빈 페이지에 나누어, ja: 散らばった空きページに分けて}
+    - {en: In scattered pages, ko: 흩어진 페이지에 나누어, ja: 散らばったページに分けて}
     - {en: In consecutive pages, ko: 연속된 페이지에, ja: 連続したページに}
     - {en: In a file of its own, ko: 별도의 파일에, ja: 専用のファイルに}
     right: 2
@@ -51,12 +53,17 @@ steps:
       ko: 충분히 긴 빈자리가 없으면 파일이 커집니다.
       ja: 十分な長さの空きがなければ、ファイルが大きくなります。
   actions:
-  - run: kubectl create configmap big --from-file=data.txt
+  - goal: page("/registry/configmaps/default/big").overflow > 1
     text:
-      en: Store a large ConfigMap, and watch the squares
-      ko: 큰 컨피그맵을 저장하면서 네모들을 지켜보세요
-      ja: 大きなConfigMapを保存し、四角の変化を見てください
-    cel: page("/registry/configmaps/default/big").overflow > 1
+      en: Store the shop's products as the ConfigMap `big`, with `--from-file=products.txt`
+      ko: "`--from-file=products.txt` 플래그로 상품 목록을 `big` 컨피그맵에 저장하세요"
+      ja: "`--from-file=products.txt`を使い、商品一覧をConfigMap `big`として保存してください"
+    hints:
+    - en: "`kubectl create configmap big --from-file=products.txt`"
+      ko: "`kubectl create configmap big --from-file=products.txt`"
+      ja: "`kubectl create configmap big --from-file=products.txt`"
+    solution: &create [kubectl create configmap big --from-file=products.txt]
+    taps: [{text: {en: Create it, ko: 생성하기, ja: 作成する}, moves: *create}]
   advice:
   - when: key("/registry/configmaps/default/big") != null && key("/registry/configmaps/default/big").size < 8192
     text:
@@ -100,17 +107,23 @@ steps:
       ko: 리비전마다 값 전체를 담은 행이 생기고 이전 행도 남습니다.
       ja: リビジョンごとに値全体を持つ行ができ、古い行も残ります。
   actions:
-  - run: kubectl label configmap big tier=web
-    cel: key("/registry/configmaps/default/big").mod_revision > was.written && page("/registry/configmaps/default/big") != null
+  - goal: key("/registry/configmaps/default/big").mod_revision > was.written && page("/registry/configmaps/default/big") != null
+    text: {en: Give `big` any label, ko: "`big` 컨피그맵에 아무 레이블이나 붙이세요", ja: "`big`に好きなラベルを付けてください"}
+    hints:
+    - en: "`kubectl label configmap big sale=yes`"
+      ko: "`kubectl label configmap big sale=yes`"
+      ja: "`kubectl label configmap big sale=yes`"
+    solution: &label [kubectl label configmap big sale=yes]
+    taps: [{text: {en: Label it, ko: 레이블 붙이기, ja: ラベルを付ける}, moves: *label}]
   - find: {page: {key: /registry/configmaps/default/big}}
     text:
       en: Select a page that holds the new revision
       ko: 새 리비전이 든 페이지를 선택하세요
       ja: 新しいリビジョンが入っているページを選択してください
     hints:
-    - en: Gray pages are no longer part of the data. Look at those that follow.
-      ko: 회색 페이지는 더 이상 데이터에 속하지 않습니다. 그 뒤를 보세요.
-      ja: 灰色のページは、もうデータの一部ではありません。その後ろを見てください。
+    - en: Look for a new run of pages, near the end of the file.
+      ko: 파일 끝부분에 새로 생긴 연속된 페이지를 찾으세요.
+      ja: ファイルの末尾近くに新しくできた、連続するページを探してください。
     wrong:
     - find: {page: "{was.page}"}
       why:
@@ -124,9 +137,9 @@ steps:
         ja: メタページは、データの起点を示すだけです。値は入っていません。
   claims: ['size(history("/registry/configmaps/default/big")) > 1']
   after:
-    en: etcd never changes a data page in place. It writes a copy, and then points a *meta page* (M) at the new data.
-    ko: etcd는 데이터 페이지를 제자리에서 고치지 않습니다. 사본을 쓴 뒤 *메타 페이지*(M)가 새 데이터를 가리키게 합니다.
-    ja: etcdはデータのページをその場で書き換えません。コピーを書き込んでから、*メタページ*(M)が新しいデータを指すようにします。
+    en: etcd never changes a page of data in place. It writes a copy, and the original becomes a *free page*, for later writes.
+    ko: etcd는 데이터가 든 페이지를 그 자리에서 고치지 않습니다. 사본을 쓰고, 원래 페이지는 나중에 다시 쓸 *빈 페이지*가 됩니다.
+    ja: etcdは、データのページをその場で書き換えません。コピーを書き込み、元のページは後で再利用する*空きページ*になります。
 - title: {en: "Is a deleted Secret gone?", ko: "삭제한 시크릿은 사라질까요?", ja: 削除したSecretは消えるか}
   text:
     en: The selected page holds the Secret `db`. Its password starts with `tangerine`.
@@ -149,25 +162,29 @@ steps:
       ko: 삭제는 키가 삭제되었다고 표시하는 행인 *툼스톤*(tombstone)을 추가할 뿐입니다.
       ja: 削除は、キーが削除されたことを示す行である*トゥームストーン*(tombstone)を追加するだけです。
   actions:
-  - run: kubectl delete secret db; sleep 1
-    cel: key("/registry/secrets/default/db") == null
-  - enter: '"tangerine42"'
-    text:
-      en: Search the file with `strings /var/lib/etcd/member/snap/db | grep tangerine`, and enter the password
-      ko: "`strings /var/lib/etcd/member/snap/db | grep tangerine` 명령으로 파일을 검색하고 비밀번호를 입력하세요"
-      ja: "`strings /var/lib/etcd/member/snap/db | grep tangerine`でファイルを検索し、パスワードを入力してください"
+  - goal: key("/registry/secrets/default/db") == null
+    text: {en: Delete the Secret `db`, ko: "`db` 시크릿을 삭제하세요", ja: Secret `db`を削除してください}
     hints:
-    - en: "`strings` prints the text in a binary file. Type the command in the terminal."
-      ko: "`strings` 명령은 바이너리 파일에 든 텍스트를 출력합니다. 터미널에 명령을 입력하세요."
-      ja: "`strings`は、バイナリファイルの中のテキストを表示します。ターミナルにコマンドを入力してください。"
+    - {en: "`kubectl delete secret db`", ko: "`kubectl delete secret db`", ja: "`kubectl delete secret db`"}
+    solution: &delete [kubectl delete secret db]
+    taps: [{text: {en: Delete it, ko: 삭제하기, ja: 削除する}, moves: *delete}]
+  - run: strings /var/lib/etcd/member/snap/db | grep tangerine
+    text:
+      en: Search the file itself. `strings` prints the text in it.
+      ko: 파일을 직접 검색하세요. `strings` 명령은 파일 속의 텍스트를 출력합니다.
+      ja: ファイルを直接検索してください。`strings`は、ファイル内のテキストを表示します。
+  - enter: '"tangerine42"'
+    text: {en: What is the password?, ko: 비밀번호는 무엇인가요?, ja: パスワードは何ですか。}
+    hints:
+    - {en: It ends in two digits., ko: 숫자 두 자리로 끝납니다., ja: 末尾は2桁の数字です。}
     wrong:
     - enter: '"tangerine"'
       why: {en: That is only its beginning., ko: 비밀번호의 앞부분일 뿐입니다., ja: それは先頭の部分だけです。}
   claims: ['key("/registry/secrets/default/db", was.row).text.contains("tangerine42")']
   evidence: {page: {key: /registry/secrets/default/db, revision: "{was.row}"}}
   after:
-    en: The password stays in the file, and in backups of it, at least until old revisions are cleaned up. Use encryption at rest.
-    ko: 비밀번호는 적어도 이전 리비전이 정리될 때까지 파일과 그 백업에 남습니다. 저장 데이터 암호화를 사용하세요.
-    ja: パスワードは、少なくとも古いリビジョンが整理されるまで、ファイルとそのバックアップに残ります。保存時の暗号化を使ってください。
+    en: The password stays in the file and its backups, at least until a compaction. Use encryption at rest.
+    ko: 비밀번호는 적어도 컴팩션 전까지 파일과 그 백업에 남습니다. 저장 데이터 암호화를 사용하세요.
+    ja: パスワードは、少なくともコンパクションまでは、ファイルとそのバックアップに残ります。保存時の暗号化を使ってください。
 refused:
 - {step: 1, goal: 1, moves: [kubectl create configmap big]}

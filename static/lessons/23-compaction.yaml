@@ -2,224 +2,179 @@ format: 1
 id: compaction
 title: {en: Compaction, ko: 컴팩션, ja: コンパクション}
 track: operations
+focused: true
 builds_on: [pages]
+teaches: [alarm, defragmentation]
 minutes: 7
-question:
-  en: Kubernetes compacts etcd every five minutes. What does that do to the database file?
-  ko: 쿠버네티스는 5분마다 etcd를 컴팩션합니다. 그러면 데이터베이스 파일은 어떻게 될까요?
-  ja: Kubernetesは5分ごとにetcdをコンパクションします。データベースファイルはどうなるのでしょうか。
+question: {en: etcd is full. Does a compaction make room?, ko: etcd가 가득 찼습니다. 컴팩션하면 공간이 생길까요?, ja: etcdが満杯。コンパクションで空きはできる？}
 expressions:
-  previous: history("/registry/configmaps/default/big")[size(history("/registry/configmaps/default/big")) - 2].mod_revision
-world: {nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+  big: key("/registry/configmaps/default/big")
+  small: members.filter(m, m.role != "stopped" && m.db_size < 1000000).map(m, m.name)
+  orders: new_requests.filter(r, r.resource == "configmaps" && r.verb == "POST")
+world: {nodes: 0, controllers: false, etcd_flags: --quota-backend-bytes=2000000, apiserver_flags: --etcd-compaction-interval=0}
 setup:
-- seq 4000 > data.txt && kubectl create configmap big --from-file=data.txt
+- seq 12000 > products.txt && kubectl create configmap big --from-file=products.txt
 - {sleep: 1s}
 steps:
-- title: {en: "What fills the file?", ko: "무엇이 파일을 채울까요?", ja: ファイルを埋めるもの}
+- title: {en: What fills the file?, ko: 무엇이 파일을 채울까요?, ja: ファイルを埋めるもの}
   text:
-    en: The ConfigMap `big` takes {format_size(key("/registry/configmaps/default/big").size)}.
-    ko: '`big` 컨피그맵의 크기는 {format_size(key("/registry/configmaps/default/big").size)}입니다.'
-    ja: ConfigMap `big`のサイズは{format_size(key("/registry/configmaps/default/big").size)}です。
-  stage: {view: storage, tab: pages}
-  freeze: true
-  remember:
-    file: members[0].db_size
-    created: key("/registry/configmaps/default/big").mod_revision
-  keep:
-  - &big
-    text: {en: The ConfigMap `big` exists, ko: "`big` 컨피그맵이 있음", ja: ConfigMap `big`が存在する}
-    cel: key("/registry/configmaps/default/big").create_revision == was.created && key("/registry/configmaps/default/big").size > 18000
-    lost:
-      en: "`big` has been deleted, or has lost its data."
-      ko: "`big` 컨피그맵이 삭제되었거나 데이터를 잃었습니다."
-      ja: "`big`が削除されたか、データを失いました。"
-  - text: {en: etcd has the old revisions of `big`, ko: etcd에 `big` 컨피그맵의 이전 리비전이 남아 있음, ja: etcdに`big`の古いリビジョンが残っている}
-    cel: history("/registry/configmaps/default/big").exists(v, v.mod_revision == was.created)
-    lost:
-      en: A compaction has already dropped old revisions that this step needs.
-      ko: 여기서 필요한 이전 리비전이 이미 컴팩션으로 사라졌습니다.
-      ja: このステップに必要な古いリビジョンが、すでにコンパクションで消えました。
-  - &running
-    text: {en: All three members are running, ko: 멤버 3개가 모두 실행 중임, ja: 3台のメンバーがすべて動いている}
-    cel: members.all(m, m.role != "stopped")
-    lost:
-      en: In the Raft view, restart {members.filter(m, m.role == "stopped").map(m, m.name).join(", ")}.
-      ko: ‘Raft’ 뷰에서 {members.filter(m, m.role == "stopped").map(m, m.name).join(", ")} 멤버를 재시작하세요.
-      ja: 「Raft」ビューで{members.filter(m, m.role == "stopped").map(m, m.name).join(", ")}を再起動してください。
+    en: Here the file's quota is only 2 MB. The shop's products, in the ConfigMap `big`, take {format_size(<<big>>.size)}.
+    ko: 여기서는 파일의 쿼터가 2 MB뿐입니다. 상품 목록이 든 `big` 컨피그맵은 {format_size(<<big>>.size)}입니다.
+    ja: ここでは、ファイルのクォータは2 MBしかありません。商品一覧のConfigMap `big`は{format_size(<<big>>.size)}です。
+  stage: &file {view: storage, tab: pages}
   predict:
     question:
-      en: You change one label 40 times. How much more does etcd store?
-      ko: 레이블 하나를 40회 바꾸면 저장량은 얼마나 늘까요?
-      ja: 1個のラベルを40回変更すると、保存量はどれだけ増えるでしょうか。
+      en: A faulty script keeps changing one label. Does the file fill up?
+      ko: 잘못된 스크립트가 레이블 하나를 계속 바꿉니다. 파일이 가득 찰까요?
+      ja: 不具合のあるスクリプトが、1つのラベルを変更し続けます。ファイルは満杯になるでしょうか。
     options:
-    - {en: "Nothing: it is still one key", ko: 키는 하나이므로 늘지 않음, ja: キーは1個のままで増えない}
-    - {en: 40 labels, ko: 레이블 40개만큼, ja: ラベル40個分}
-    - {en: 40 whole ConfigMaps, ko: 컨피그맵 40개만큼, ja: ConfigMap 40個分}
+    - {en: "No, it is still one object", ko: "아니요, 오브젝트는 여전히 하나임", ja: "ならない: オブジェクトは1つのまま"}
+    - {en: After many thousands of changes, ko: 수만 번 바꾼 뒤에, ja: 数万回の変更でなる}
+    - {en: After a few dozen changes, ko: 수십 번 바꾼 뒤에, ja: 数十回の変更でなる}
     right: 3
     why:
       en: Each update stored the whole object. The hatched pages hold only old revisions.
       ko: 업데이트마다 오브젝트 전체가 저장되었습니다. 빗금 친 페이지에는 이전 리비전만 있습니다.
       ja: 更新のたびにオブジェクト全体が保存されました。斜線のページには、古いリビジョンしかありません。
   actions:
-  - run: seq 40 | xargs -I% kubectl label cm big n=% --overwrite | tail -1
-    cel: key("/registry/configmaps/default/big").version > 40 && page("/registry/configmaps/default/big") != null
-  evidence: {part: sizes}
-  claims: ['members[0].db_size > was.file + 700000']
-  after:
-    en: One object made the file grow from {format_size(was.file)} to {format_size(members[0].db_size)}.
-    ko: 오브젝트 하나 때문에 파일이 {format_size(was.file)}에서 {format_size(members[0].db_size)}까지 커졌습니다.
-    ja: オブジェクト1個で、ファイルは{format_size(was.file)}から{format_size(members[0].db_size)}に増えました。
-- title: {en: "Where do you compact?", ko: "어느 리비전에서 컴팩션할까요?", ja: どこでコンパクションするか}
-  text:
-    en: A *compaction* drops the history before a revision. Suppose that you still need the version of `big` before its last update.
-    ko: "*컴팩션*(compaction)은 지정한 리비전보다 앞선 이력을 버립니다. 마지막 업데이트 직전의 `big` 버전이 아직 필요하다고 가정합니다."
-    ja: "*コンパクション*(compaction)は、指定したリビジョンより前の履歴を捨てます。ここでは、最後の更新の直前の`big`がまだ必要だとします。"
-  stage: {view: keys, tab: table, key: /registry/configmaps/default/big}
-  freeze: true
-  keep:
-  - *big
-  - text: {en: The version before the last update is readable, ko: 마지막 업데이트 직전의 버전을 읽을 수 있음, ja: 最後の更新の直前のバージョンを読める}
-    cel: size(history("/registry/configmaps/default/big")) > 1
-    lost:
-      en: The compaction at {compacted} has left only the newest version of `big`.
-      ko: 리비전 {compacted}에서 컴팩션하여 `big` 컨피그맵은 최신 버전만 남았습니다.
-      ja: リビジョン{compacted}でのコンパクションで、`big`は最新のバージョンだけになりました。
-  - &large
-    text: {en: No file has been shrunk, ko: 아직 줄인 파일이 없음, ja: どのファイルもまだ縮小されていない}
-    cel: members.all(m, m.role == "stopped" || m.db_size > was.file + 600000)
-    lost:
-      en: A file has already been defragmented, so it cannot show what compaction alone does.
-      ko: 이미 조각 모음을 한 파일이 있어서 컴팩션만의 효과를 볼 수 없습니다.
-      ja: すでにデフラグしたファイルがあるため、コンパクションだけの効果を確認できません。
-  - *running
-  predict:
-    question:
-      en: A version was written at revision 100, and you compact at 100. Can you still read it?
-      ko: 리비전 100에서 쓴 버전이 있습니다. 리비전 100에서 컴팩션해도 이 버전을 읽을 수 있을까요?
-      ja: リビジョン100で書き込んだバージョンがあります。100でコンパクションしても、それは読めるでしょうか。
-    options:
-    - {en: "No, only later ones", ko: "없음: 그 이후 버전만 남음", ja: "読めない: それより後だけが残る"}
-    - {en: "Yes, and all later ones", ko: "있음: 그 이후 버전도 남음", ja: "読める: それより後も残る"}
-    right: 2
-    why:
-      en: Compaction keeps each key as it was at that revision, and every later change.
-      ko: 컴팩션은 그 리비전 시점의 각 키와 그 뒤의 모든 변경을 남깁니다.
-      ja: コンパクションは、そのリビジョン時点の各キーと、その後のすべての変更を残します。
-  actions:
-  - find: {key: /registry/configmaps/default/big, revision: "{<<previous>>}"}
+  - run: n=0; while kubectl label configmap big n=$((n += 1)) --overwrite; do sleep 0.2; done
+    text: {en: "Run the script, and watch the squares.", ko: 스크립트를 실행하고 사각형을 지켜보세요., ja: スクリプトを実行し、四角の変化を見てください。}
+    cel: alarms != []
+  - run: etcdctl alarm list
+    typed: true
     text:
-      en: Select the version just before the newest
-      ko: 최신 버전의 바로 앞 버전을 선택하세요
-      ja: 最新の1つ前のバージョンを選択してください
+      en: A member has raised an *alarm*. List it.
+      ko: 멤버가 *알람*을 울렸습니다. 알람 목록을 조회하세요.
+      ja: メンバーが*アラーム*を出しました。一覧を表示してください。
+  - enter: '["NOSPACE", "alarm:NOSPACE"]'
+    text: {en: What is the alarm called?, ko: 알람의 이름은 무엇인가요?, ja: アラームの名前は何ですか。}
     hints:
-    - en: It has the second highest revision. Select a version to see its labels.
-      ko: 리비전이 두 번째로 큰 버전입니다. 버전을 선택하면 레이블이 보입니다.
-      ja: リビジョンが2番目に大きいものです。バージョンを選択すると、ラベルを確認できます。
-    wrong:
-    - find: {key: /registry/configmaps/default/big, revision: '{key("/registry/configmaps/default/big").mod_revision}'}
-      why:
-        en: That is the newest. Compacting there would drop every other version.
-        ko: 최신 버전입니다. 여기서 컴팩션하면 다른 버전이 모두 사라집니다.
-        ja: それは最新です。そこでコンパクションすると、ほかのバージョンはすべて消えます。
-  after:
-    en: Revision {selected.revision} wrote it. `etcdctl get KEY --rev={selected.revision}` reads it in the terminal.
-    ko: 리비전 {selected.revision}에서 쓴 버전입니다. 터미널에서는 `etcdctl get KEY --rev={selected.revision}` 명령으로 읽습니다.
-    ja: リビジョン{selected.revision}で書き込まれたバージョンです。ターミナルでは`etcdctl get KEY --rev={selected.revision}`で読めます。
-- title: {en: "What does compaction free?", ko: "컴팩션은 무엇을 비울까요?", ja: コンパクションが解放するもの}
-  text:
-    en: kube-apiserver normally requests a compaction every five minutes. Here you do, and it cannot be undone.
-    ko: 보통은 kube-apiserver가 5분마다 컴팩션을 요청하지만 여기서는 직접 합니다. 컴팩션은 되돌릴 수 없습니다.
-    ja: 通常はkube-apiserverが5分ごとにコンパクションを要求しますが、ここでは手動で行います。元には戻せません。
-  stage: {view: storage, tab: pages}
-  remember:
-    needed: selected.revision
+    - {en: It follows `alarm:` in the terminal., ko: 터미널에서 `alarm:` 뒤에 나옵니다., ja: ターミナルの`alarm:`の後ろにあります。}
   keep:
-  - text: {en: The version that you selected is readable, ko: 선택한 버전을 읽을 수 있음, ja: 選択したバージョンを読める}
-    cel: history("/registry/configmaps/default/big").exists(v, v.mod_revision == was.needed)
+  - &big
+    text: {en: The ConfigMap `big` exists, ko: "`big` 컨피그맵이 있음", ja: ConfigMap `big`が存在する}
+    cel: <<big>> != null && <<big>>.size > 18000
     lost:
-      en: The compaction at {compacted} has dropped the version of revision {was.needed}.
-      ko: 리비전 {compacted}에서 컴팩션하여 리비전 {was.needed}의 버전이 사라졌습니다.
-      ja: リビジョン{compacted}でのコンパクションで、リビジョン{was.needed}のバージョンが消えました。
-  - *large
-  - *running
+      en: "`big` has been deleted, or has lost its data."
+      ko: "`big` 컨피그맵이 삭제되었거나 데이터를 잃었습니다."
+      ja: "`big`が削除されたか、データを失いました。"
+  - &running
+    text: {en: All three members are running, ko: 멤버 3개가 모두 실행 중임, ja: 3台のメンバーがすべて動いている}
+    cel: members.all(m, m.role != "stopped")
+    lost:
+      en: A member has stopped, and this step needs all three.
+      ko: 멤버가 중지되었습니다. 여기서는 3개가 모두 필요합니다.
+      ja: メンバーが停止しました。このステップには3台すべてが必要です。
+  evidence: &sizes {part: sizes}
+  after:
+    en: While it is on, the whole cluster accepts only reads and deletes.
+    ko: 알람이 켜져 있는 동안 클러스터 전체가 읽기와 삭제만 받습니다.
+    ja: アラームが出ている間、クラスター全体が読み込みと削除しか受け付けません。
+- title: {en: What does compaction free?, ko: 컴팩션은 무엇을 비울까요?, ja: コンパクションが解放するもの}
+  text:
+    en: "`etcdctl compact REVISION` discards the history before that revision, on every member."
+    ko: "`etcdctl compact REVISION` 명령은 모든 멤버에서 그 리비전 이전의 이력을 버립니다."
+    ja: "`etcdctl compact REVISION`は、そのリビジョンより前の履歴を、すべてのメンバーで破棄します。"
+  stage: *file
   predict:
-    question: {en: "Which size falls?", ko: "어느 크기가 줄어들까요?", ja: どのサイズが減るでしょうか。}
+    question: {en: Does the file shrink?, ko: 파일이 작아질까요?, ja: ファイルは小さくなるでしょうか。}
     options:
-    - {en: Only the size in use, ko: 사용 중인 크기만, ja: 使用中のサイズだけ}
-    - {en: Only the file size, ko: 파일 크기만, ja: ファイルサイズだけ}
-    - {en: Both, ko: 둘 다, ja: 両方}
+    - {en: "No", ko: 작아지지 않음, ja: 小さくならない}
+    - {en: "Yes", ko: 작아짐, ja: 小さくなる}
     right: 1
     why:
-      en: The *free pages* stay in the file, for later writes.
-      ko: "*빈 페이지*(free page)는 이후의 쓰기를 위해 파일에 남습니다."
-      ja: "*空きページ*(free page)は、以降の書き込みのためにファイルに残ります。"
+      en: The old revisions became free pages. They stay in the file, and count toward the quota.
+      ko: 이전 리비전이 있던 곳은 빈 페이지가 되었습니다. 빈 페이지는 파일에 남아 쿼터에 포함됩니다.
+      ja: 古いリビジョンのあった場所は、空きページになりました。空きページはファイルに残り、クォータにも数えられます。
   actions:
-  - run: etcdctl compaction {was.needed}
-    cel: compacted >= was.needed
-  - wait: members.all(m, m.db_size - m.db_size_in_use > 600000)
+  - run: kubectl get configmap big -o yaml | grep resourceVersion
     text:
-      en: Wait a few seconds, and watch the hatched pages
-      ko: 몇 초 기다리며 빗금 친 페이지를 지켜보세요
-      ja: 数秒待ちながら、斜線のページを見ていてください
-  evidence: {part: sizes}
-  after:
-    en: Only {format_size(members[0].db_size_in_use)} is in use, but the file still takes {format_size(members[0].db_size)}. When it reaches its *quota*, etcd rejects writes.
-    ko: 사용 중인 것은 {format_size(members[0].db_size_in_use)}뿐이지만 파일은 여전히 {format_size(members[0].db_size)}입니다. 파일이 *쿼터*(quota)에 이르면 etcd는 쓰기를 거부합니다.
-    ja: 使用中は{format_size(members[0].db_size_in_use)}だけですが、ファイルは{format_size(members[0].db_size)}のままです。ファイルが*クォータ*(quota)に達すると、etcdは書き込みを拒否します。
-- title: {en: "How does the file shrink?", ko: "파일은 어떻게 줄일까요?", ja: ファイルを小さくする方法}
+      en: Look up the revision of the last write of `big`.
+      ko: "`big` 컨피그맵을 마지막으로 쓴 리비전을 조회하세요."
+      ja: "`big`を最後に書き込んだリビジョンを調べてください。"
+    cel: compacted > 0 || new_requests.exists(r, r.resource == "configmaps" && r.code == 200)
+  - goal: size(history("/registry/configmaps/default/big")) < 3
+    text: {en: Compact up to that revision, ko: 그 리비전까지 컴팩션하세요, ja: そのリビジョンまでコンパクションしてください}
+    hints:
+    - en: "`etcdctl compact {<<big>>.mod_revision}`"
+      ko: "`etcdctl compact {<<big>>.mod_revision}`"
+      ja: "`etcdctl compact {<<big>>.mod_revision}`"
+    solution: &compact ["etcdctl compact $(kubectl get configmap big -o jsonpath='{.metadata.resourceVersion}')"]
+    taps: [{text: {en: Compact, ko: 컴팩션, ja: コンパクション}, moves: *compact}]
+  - wait: members.all(m, m.db_size_in_use < 900000)
+    text: {en: "Wait a few seconds, and watch the hatched pages", ko: 몇 초 기다리며 빗금 친 페이지를 지켜보세요, ja: 数秒待ちながら、斜線のページを見ていてください}
+  keep:
+  - *big
+  - *running
+  - text: {en: No file has been shrunk, ko: 아직 줄인 파일이 없음, ja: どのファイルもまだ縮小されていない}
+    cel: <<small>> == []
+    lost: {en: That comes in the next step., ko: 그 작업은 다음에 합니다., ja: それは次のステップで行います。}
+  advice:
+  - when: compacted > 0 && size(history("/registry/configmaps/default/big")) >= 3
+    text:
+      en: That revision was too early. Compact again, at {<<big>>.mod_revision}.
+      ko: 너무 이른 리비전입니다. 리비전 {<<big>>.mod_revision}에서 다시 컴팩션하세요.
+      ja: そのリビジョンでは早すぎます。{<<big>>.mod_revision}で、もう一度コンパクションしてください。
+  evidence: *sizes
+- title: {en: How does the file shrink?, ko: 파일은 어떻게 줄일까요?, ja: ファイルを小さくする方法}
   text:
-    en: "*Defragmentation* copies the rows into a new file without free pages. etcdctl is connected to m1."
-    ko: "*조각 모음*(defragmentation)은 행을 빈 페이지가 없는 새 파일로 복사합니다. etcdctl은 m1 멤버에 연결되어 있습니다."
-    ja: "*デフラグ*(defragmentation)は、行を空きページのない新しいファイルにコピーします。etcdctlの接続先はm1です。"
-  stage: {view: storage, tab: pages}
-  remember:
-    large: members[0].db_size
-  keep: [*running]
-  predict:
-    question:
-      en: The compaction reached all three members. Whose file shrinks now?
-      ko: 컴팩션은 세 멤버 모두에 반영되었습니다. 이번에는 어느 파일이 줄어들까요?
-      ja: コンパクションは3台すべてに反映されました。今度はどのファイルが小さくなるでしょうか。
-    options:
-    - {en: All three, ko: 3개 모두, ja: 3台すべて}
-    - {en: Only m1's, ko: m1 멤버의 파일만, ja: m1のファイルだけ}
-    right: 2
-    why:
-      en: Compaction changes what can be read, so it reaches every member. Defragmentation is local.
-      ko: 컴팩션은 읽을 수 있는 내용을 바꾸므로 모든 멤버에 반영됩니다. 조각 모음은 그 멤버 안에서만 일어납니다.
-      ja: コンパクションは読める内容を変えるため、全メンバーに反映されます。デフラグは、そのメンバーの中だけの処理です。
+    en: "*Defragmentation* rewrites one member's file without its free pages."
+    ko: "*조각 모음*은 멤버 하나의 파일을 빈 페이지 없이 다시 씁니다."
+    ja: "*デフラグ*は、1台のメンバーのファイルを、空きページを除いて書き直します。"
+  stage: *file
   actions:
   - run: etcdctl defrag
-    cel: members[0].role != "stopped" && members[0].db_size < was.large - 400000
-  - goal: members.all(m, m.role != "stopped" && m.db_size < was.large - 400000)
+    typed: true
+    text: {en: Defragment the file of m1., ko: m1의 파일을 조각 모음하세요., ja: m1のファイルをデフラグしてください。}
+    cel: '"m1" in <<small>>'
+  - goal: size(<<small>>) == 3
     text:
-      en: The files now take {format_size(members[0].db_size)}, {format_size(members[1].db_size)} and {format_size(members[2].db_size)}. Defragment every member
-      ko: 이제 세 파일의 크기는 {format_size(members[0].db_size)}, {format_size(members[1].db_size)}, {format_size(members[2].db_size)}입니다. 모든 멤버에서 조각 모음을 실행하세요
-      ja: 3台のファイルは、{format_size(members[0].db_size)}、{format_size(members[1].db_size)}、{format_size(members[2].db_size)}になりました。すべてのメンバーをデフラグしてください
+      en: The other two are still full. Find a flag for them in `etcdctl defrag --help`
+      ko: 나머지 둘은 여전히 가득 차 있습니다. `etcdctl defrag --help`에서 알맞은 플래그를 찾아 실행하세요
+      ja: 残りの2台は満杯のままです。`etcdctl defrag --help`でフラグを探し、実行してください
     hints:
-    - en: Add `--cluster` to the command.
-      ko: 명령에 `--cluster` 플래그를 붙이세요.
-      ja: コマンドに`--cluster`を付けてください。
-    solution: [etcdctl defrag --cluster]
-  evidence: {part: sizes}
+    - {en: "`etcdctl defrag --cluster`", ko: "`etcdctl defrag --cluster`", ja: "`etcdctl defrag --cluster`"}
+    solution: &all [etcdctl defrag --cluster]
+    taps: [{text: {en: Defragment all, ko: 모두 조각 모음, ja: すべてデフラグ}, moves: *all}]
+  keep: [*running]
+  evidence: *sizes
   after:
     en: A member serves no reads or writes while it is defragmented. Do one at a time, and only when much of the file is free.
     ko: 조각 모음 중인 멤버는 읽기와 쓰기를 처리하지 못합니다. 파일에 빈 공간이 많을 때만, 한 번에 하나씩 실행하세요.
     ja: デフラグ中のメンバーは、読み書きを処理できません。ファイルの空きが多いときにだけ、1台ずつ実行してください。
+- title: {en: Can the shop take orders again?, ko: 상점은 다시 주문을 받을 수 있을까요?, ja: ショップは注文を再開できるか}
+  text:
+    en: Every file has room now, but an alarm never ends by itself.
+    ko: 이제 모든 파일에 여유가 있습니다. 하지만 알람은 저절로 꺼지지 않습니다.
+    ja: どのファイルにも空きができました。ただし、アラームが自動で止まることはありません。
+  stage: *file
+  actions:
+  - goal: alarms == []
+    text:
+      en: Turn it off. `etcdctl alarm --help` shows how
+      ko: 알람을 끄세요. 방법은 `etcdctl alarm --help`에 나옵니다
+      ja: アラームを解除してください。方法は`etcdctl alarm --help`で分かります
+    hints:
+    - {en: "`etcdctl alarm disarm`", ko: "`etcdctl alarm disarm`", ja: "`etcdctl alarm disarm`"}
+    solution: &disarm [etcdctl alarm disarm]
+    taps: [{text: {en: Turn it off, ko: 알람 끄기, ja: 解除する}, moves: *disarm}]
+  - goal: <<orders>>.exists(r, r.code == 201)
+    text: {en: Create the ConfigMap `order-1`, ko: "`order-1` 컨피그맵을 생성하세요", ja: ConfigMap `order-1`を作成してください}
+    hints:
+    - en: "`kubectl create configmap order-1`"
+      ko: "`kubectl create configmap order-1`"
+      ja: "`kubectl create configmap order-1`"
+    solution: &order [kubectl create configmap order-1]
+    taps: [{text: {en: Create it, ko: 생성하기, ja: 作成する}, moves: *order}]
+  keep: [*running]
+  evidence: {output: created}
+  after:
+    en: "The order matters: compact, defragment every member, and then disarm."
+    ko: 순서가 중요합니다. 컴팩션하고, 모든 멤버를 조각 모음한 뒤, 알람을 끕니다.
+    ja: 順序が大切です。コンパクション、全メンバーのデフラグ、アラームの解除の順に行います。
 also:
-# A compaction that leaves the needed versions does no harm.
-- step: 1
-  moves:
-  - etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
-  - seq 40 | xargs -I% kubectl label cm big n=% --overwrite | tail -1
-- step: 4
-  moves:
-  - etcdctl defrag
-  - etcdctl defrag --endpoints=127.0.0.1:22379,127.0.0.1:32379
+- {step: 3, moves: [etcdctl defrag, "etcdctl defrag --endpoints=127.0.0.1:22379,127.0.0.1:32379"]}
 refused:
-# The current revision is too late.
-- step: 3
-  keep: 1
-  moves:
-  - etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
-- {step: 4, goal: 2, moves: [etcdctl defrag]}
+- {step: 2, goal: 2, moves: [etcdctl compact 100]}
+- {step: 3, goal: 2, moves: [etcdctl defrag]}
+- {step: 4, goal: 1, moves: *order}

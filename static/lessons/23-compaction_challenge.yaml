@@ -4,6 +4,7 @@ challenge: true
 follows: compaction
 title: {en: Free space and keep a release, ko: 릴리스를 남기고 공간 확보하기, ja: リリースを残して容量を空ける}
 track: operations
+focused: true
 minutes: 5
 variables:
 - {name: release, kind: choice, default: v2.43, choices: [v2.43, v2.45, v2.44]}
@@ -17,8 +18,7 @@ setup:
 - for i in $(seq 31 47); do kubectl label configmap catalog release=v2.$i --overwrite; etcdctl put /deployer/progress $i; done
 - {sleep: 1s}
 commands:
-- etcdctl get KEY --rev=REVISION
-- etcdctl compaction REVISION
+- etcdctl compact REVISION
 - etcdctl defrag
 - etcdctl defrag --cluster
 steps:
@@ -27,7 +27,7 @@ steps:
     en: Old versions of the ConfigMap `catalog` take up most of the database. Free the space, but keep the version with the label `release=<<release>>` for a rollback.
     ko: "`catalog` 컨피그맵의 이전 버전이 데이터베이스의 대부분을 차지하고 있습니다. 공간을 확보하되, 롤백에 쓸 `release=<<release>>` 레이블의 버전은 남기세요."
     ja: ConfigMap `catalog`の古いバージョンがデータベースの大半を占めています。容量を空けてください。ただし、ラベルが`release=<<release>>`のバージョンは、ロールバック用に残します。
-  stage: {view: storage, tab: pages}
+  stage: &history {view: overview, tab: history, key: /registry/configmaps/default/, field: metadata.labels}
   remember:
     needed: <<versions>>.filter(v, v.text.contains("<<release>>"))[0].mod_revision
     start: revision
@@ -36,7 +36,7 @@ steps:
   - text: {en: "No version older than `<<release>>` is left", ko: "`<<release>>`보다 오래된 버전이 없음", ja: "`<<release>>`より古いバージョンが残っていない"}
     cel: <<older>> == 0
     now: {en: "{<<older>>} left.", ko: "{<<older>>}개가 남았습니다.", ja: "{<<older>>}個が残っています。"}
-    show: {view: keys, tab: table, key: /registry/configmaps/default/catalog}
+    show: *history
   - text: {en: Every member's file is smaller than 1.2 MB, ko: 모든 멤버의 파일이 1.2 MB 미만임, ja: すべてのメンバーのファイルが1.2 MB未満である}
     cel: members.all(m, m.role != "stopped" && m.db_size < 1200000)
     now: {en: "{<<sizes>>}", ko: "{<<sizes>>}", ja: "{<<sizes>>}"}
@@ -76,40 +76,40 @@ steps:
   - en: A compaction keeps the version that was current at its revision, and all later ones. It shrinks no file.
     ko: 컴팩션은 그 리비전 시점의 버전과 이후 버전을 모두 남깁니다. 파일은 줄이지 않습니다.
     ja: コンパクションは、そのリビジョン時点のバージョンと、それより後をすべて残します。ファイルは小さくなりません。
-  - en: In the Keys view, select versions of `catalog` until you find the label `<<release>>`. Compact at that version's revision, and then defragment all three members.
-    ko: ‘키’ 뷰에서 `catalog` 컨피그맵의 버전을 하나씩 선택해 `<<release>>` 레이블을 찾으세요. 그 버전의 리비전에서 컴팩션한 뒤 세 멤버 모두 조각 모음을 합니다.
-    ja: 「キー」ビューで`catalog`のバージョンを順に選択し、ラベル`<<release>>`を探します。そのリビジョンでコンパクションしてから、3台すべてをデフラグしてください。
+  - en: In the picture, find the revision with the label `<<release>>`. Compact at it, and then defragment all three members.
+    ko: 그림에서 `<<release>>` 레이블이 있는 리비전을 찾으세요. 그 리비전에서 컴팩션한 뒤 세 멤버를 모두 조각 모음하세요.
+    ja: 図で、ラベルが`<<release>>`のリビジョンを探します。そこでコンパクションしてから、3台すべてをデフラグしてください。
   - en: |-
       Run these in order:
-      `etcdctl compaction {was.needed}`
+      `etcdctl compact {was.needed}`
       `etcdctl defrag --cluster`
     ko: |-
       다음 명령을 차례로 실행하세요.
-      `etcdctl compaction {was.needed}`
+      `etcdctl compact {was.needed}`
       `etcdctl defrag --cluster`
     ja: |-
       次のコマンドを順に実行してください。
-      `etcdctl compaction {was.needed}`
+      `etcdctl compact {was.needed}`
       `etcdctl defrag --cluster`
 solution:
 - - &search >-
     key=/registry/configmaps/default/catalog; rev=$(etcdctl get $key -w json | jq '.kvs[0].create_revision');
     until etcdctl get $key --rev=$rev | grep -aqF <<release>>; do rev=$((rev + 1)); done; echo $rev
-  - etcdctl compaction $rev
+  - etcdctl compact $rev
   - etcdctl defrag --cluster
 also:
 # Any revision at which that version was current will do.
 - moves:
   - *search
-  - etcdctl compaction --physical $((rev + 1))
+  - etcdctl compact --physical $((rev + 1))
   - for port in 2379 22379 32379; do etcdctl defrag --endpoints=127.0.0.1:$port; done
 refused:
 # The usual recipe compacts at the current revision.
 - keep: 1
   moves:
-  - etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+  - etcdctl compact $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
 # Only m1 is defragmented.
-- {goal: 2, moves: [*search, etcdctl compaction $rev, etcdctl defrag]}
+- {goal: 2, moves: [*search, etcdctl compact $rev, etcdctl defrag]}
 # Defragmentation alone drops no version.
 - {goal: 1, moves: [etcdctl defrag --cluster]}
 recap:
@@ -125,5 +125,5 @@ recap:
     ja: クォータの対象は、空きページを含むファイルサイズです。
   commands:
   - etcdctl endpoint status --cluster -w table
-  - etcdctl compaction REVISION
+  - etcdctl compact REVISION
   - etcdctl defrag --cluster

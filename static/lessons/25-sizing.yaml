@@ -2,67 +2,71 @@ format: 1
 id: sizing
 title: {en: Sizing, ko: 사이징, ja: サイジング}
 track: operations
+focused: true
 builds_on: [compaction]
+teaches: [lease-kind]
 minutes: 6
-question:
-  en: Which objects are written most often, and how long does the 2.1 GB quota last?
-  ko: 가장 자주 저장되는 오브젝트는 무엇이고, 2.1 GB 쿼터는 얼마나 버틸까요?
-  ja: 最も頻繁に書き込まれるオブジェクトはどれで、2.1 GBのクォータはどのくらいもつでしょうか。
+question: {en: Does a cluster grow when nobody uses it?, ko: 아무도 쓰지 않는 클러스터도 커질까요?, ja: 誰も使っていないクラスターも大きくなる？}
 world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
+expressions:
+  lease: key("/registry/leases/kube-node-lease/node-1")
+  manifest: file("/etc/kubernetes/manifests/kube-apiserver.yaml").text
+  often: file("/etc/kubernetes/manifests/kube-apiserver.yaml").text.matches("compaction-interval=[1-6][0-9]s\n")
 setup:
 - {sleep: 12s}
 steps:
-- title: {en: "Does an idle cluster write?", ko: "유휴 클러스터도 쓰기를 할까요?", ja: 何もしていないクラスターの書き込み}
+- title: {en: Does an idle cluster write?, ko: 유휴 클러스터도 쓰기를 할까요?, ja: 何もしていないクラスターの書き込み}
   text:
-    en: This cluster has one node and no workload. In the list, `mod` is the revision of the last write.
-    ko: 이 클러스터에는 노드 하나만 있고 워크로드는 없습니다. 목록의 `mod` 열은 마지막 쓰기의 리비전입니다.
-    ja: このクラスターにはノードが1台あるだけで、ワークロードはありません。一覧の`mod`は、最後の書き込みのリビジョンです。
-  stage: {view: keys, key: /registry/minions/node-1}
+    en: "The shop is closed for the night. The kubelet still shows that its node is alive, by rewriting a small object: a *Lease*."
+    ko: 밤이 되어 상점이 문을 닫았습니다. 그래도 kubelet은 노드가 살아 있음을 알리려고 *리스(Lease)*라는 작은 오브젝트를 계속 다시 씁니다.
+    ja: 夜になり、ショップは休業中です。それでもkubeletは、ノードが生きていると示すため、*Lease*という小さなオブジェクトを書き直し続けます。
+  stage: &lease {view: overview, tab: versions, key: /registry/leases/kube-node-lease/node-1, field: spec.renewTime}
   freeze: true
   sequence: true
-  remember:
-    version: key("/registry/leases/kube-node-lease/node-1").version
+  remember: {version: <<lease>>.version}
+  actions:
+  - wait: <<lease>>.version >= was.version + 2
+    text: {en: "Press Play, and watch the picture", ko: ‘재생’을 누르고 그림을 지켜보세요, ja: 「再生」を押し、図を見てください}
+  - enter: '["10", "10s", "10 s", "10 seconds", "10초", "10秒", "11"]'
+    text: {en: About how many seconds pass between two writes?, ko: 쓰기와 쓰기 사이는 약 몇 초인가요?, ja: 書き込みの間隔は、およそ何秒ですか。}
+    hints:
+    - {en: Compare the times on two cards., ko: 카드 두 장의 시각을 비교하세요., ja: 2枚のカードの時刻を比べてください。}
+  - run: etcdctl get /registry/leases/ --prefix --keys-only -w fields | grep -E 'Key|Version'
+    text:
+      en: List every Lease. `Version` counts a key's writes.
+      ko: 모든 리스를 조회하세요. `Version` 값은 그 키를 쓴 횟수입니다.
+      ja: すべてのLeaseを表示してください。`Version`は、そのキーの書き込み回数です。
+  - enter: '[<<lease>>.version, <<lease>>.version - 1]'
+    text:
+      en: How often has the one of `node-1` been written?
+      ko: "`node-1`의 리스는 몇 번 쓰였나요?"
+      ja: "`node-1`のLeaseは、何回書き込まれましたか。"
+    hints:
+    - {en: The number is below its key., ko: 키 바로 아래의 숫자입니다., ja: キーのすぐ下の数字です。}
   keep:
-  - text: {en: The Node `node-1` and its kubelet are up, ko: "`node-1` 노드와 kubelet이 동작 중임", ja: ノード`node-1`とそのkubeletが動いている}
+  - &node
+    text: {en: The Node `node-1` and its kubelet are up, ko: "`node-1` 노드와 kubelet이 동작 중임", ja: ノード`node-1`とそのkubeletが動いている}
     cel: key("/registry/minions/node-1") != null && processes.filter(p, p.name.startsWith("kubelet")).all(p, p.running)
     lost:
       en: The Node has been deleted, or its kubelet is not running.
       ko: 노드가 삭제되었거나 kubelet이 실행 중이 아닙니다.
       ja: ノードが削除されたか、kubeletが動いていません。
-  actions:
-  - wait: key("/registry/leases/kube-node-lease/node-1").version >= was.version + 3
-    text: {en: "Press Play, and let half a minute pass", ko: ‘재생’ 버튼을 누르고 30초가 지나기를 기다리세요, ja: 「再生」を押し、30秒ほど待ってください}
-  - find: {key: /registry/leases/kube-node-lease/node-1}
-    text:
-      en: Search for `node-1`, and select the key that keeps being written
-      ko: "`node-1` 문자열을 검색하고, 쓰기가 계속 일어나는 키를 선택하세요"
-      ja: "`node-1`を検索し、書き込まれ続けているキーを選択してください"
-    hints:
-    - en: It has the highest `mod`, and is under `leases/`.
-      ko: "`mod` 값이 가장 크고 `leases/` 그룹 아래에 있습니다."
-      ja: "`mod`が最も大きく、`leases/`の下にあります。"
-    wrong:
-    - find: {key: /registry/minions/node-1}
-      why:
-        en: That is the Node. The kubelet writes its status only when it changes, or about every five minutes.
-        ko: 노드 오브젝트입니다. kubelet은 상태가 바뀌었을 때나 약 5분마다 한 번만 씁니다.
-        ja: それはNodeです。kubeletがステータスを書き込むのは、変化したときか、約5分ごとだけです。
-  evidence: {key: /registry/leases/kube-node-lease/node-1, part: history}
+  evidence: &picture {part: picture}
   after:
-    en: The kubelet rewrites this *Lease* every 10 seconds, to show that its node is alive. Each write stores all {key("/registry/leases/kube-node-lease/node-1").size} bytes again, and adds 1 to the key's `version`.
-    ko: kubelet은 노드가 살아 있음을 알리려고 이 *리스(Lease)* 오브젝트를 10초마다 다시 씁니다. 그때마다 {key("/registry/leases/kube-node-lease/node-1").size}바이트 전체가 다시 저장되고 키의 `version` 값이 1씩 늘어납니다.
-    ja: kubeletはノードの生存を知らせるため、この*Lease*を10秒ごとに書き直します。そのたびに{key("/registry/leases/kube-node-lease/node-1").size}バイト全体が保存され、キーの`version`が1増えます。
-- title: {en: "How long does the quota last?", ko: "쿼터는 얼마나 버틸까요?", ja: クォータはどのくらいもつか}
+    en: Each write stores all {<<lease>>.size} bytes again, for every node, day and night.
+    ko: 쓸 때마다 {<<lease>>.size}바이트 전체가 다시 저장됩니다. 모든 노드에서 밤낮없이 일어나는 일입니다.
+    ja: 書き込みのたびに、{<<lease>>.size}バイト全体が保存されます。これが全ノードで、昼も夜も続きます。
+- title: {en: How long does the quota last?, ko: 쿼터는 얼마나 버틸까요?, ja: クォータはどのくらいもつか}
   text:
-    en: "Sizing measures a separate cluster: 50 nodes, 1,000 Pods, no compaction. The run starts when you answer."
-    ko: ‘사이징’ 뷰는 별도의 클러스터를 측정합니다. 노드 50개, 파드 1,000개이고 컴팩션은 꺼져 있습니다. 답을 고르면 실행됩니다.
-    ja: 「サイジング」ビューは、別のクラスターを測定します。ノード50台、Pod 1,000個で、コンパクションは無効です。回答すると実行が始まります。
+    en: "When you answer, this view runs a larger cluster and measures its file: 50 nodes, 1,000 Pods, no compaction."
+    ko: 답을 고르면 이 화면이 더 큰 클러스터를 실행해 파일 크기를 잽니다. 노드 50개, 파드 1,000개이고 컴팩션은 없습니다.
+    ja: 回答すると、この画面がより大きなクラスターを動かし、ファイルを測定します。ノード50台、Pod 1,000個で、コンパクションはありません。
   stage: {view: sizing, tab: measured, sizing: {tier: small, members: 1, compaction-minutes: 0, duration-minutes: 1}}
   predict:
     question:
-      en: Its objects take a few megabytes. When does the file reach 2.1 GB?
-      ko: 오브젝트는 몇 MB뿐입니다. 파일은 언제 2.1 GB에 이를까요?
-      ja: オブジェクトは数MBです。ファイルが2.1 GBに達するのはいつでしょうか。
+      en: Its objects take a few megabytes. When does it reach the default quota, 2.1 GB?
+      ko: 오브젝트는 몇 메가바이트뿐입니다. 기본 쿼터인 2.1 GB에는 언제 도달할까요?
+      ja: オブジェクトは数メガバイトです。デフォルトのクォータ2.1 GBに達するのは、いつでしょうか。
     options:
     - {en: In about an hour, ko: 약 1시간 뒤, ja: 約1時間後}
     - {en: In a few days, ko: 며칠 뒤, ja: 数日後}
@@ -77,25 +81,36 @@ steps:
     en: The number of objects decides the initial size. The rate of change decides the growth.
     ko: 오브젝트 수는 처음 크기를, 변경 빈도는 증가 속도를 결정합니다.
     ja: オブジェクトの数が最初のサイズを決め、変更の頻度が増加の速さを決めます。
-- title: {en: "And with compaction?", ko: "컴팩션을 켜면 어떨까요?", ja: コンパクションがある場合}
+- title: {en: What stops the growth?, ko: 증가를 어떻게 멈출까요?, ja: 増加を止めるには}
   text:
-    en: The same cluster now has `--etcd-compaction-interval=1m` in kube-apiserver's manifest. The default is `5m`, and `0` turns compaction off. Nobody defragments.
-    ko: 이번에는 같은 클러스터의 kube-apiserver 매니페스트에 `--etcd-compaction-interval=1m` 플래그가 있습니다. 기본값은 `5m`이고, `0`이면 컴팩션이 꺼집니다. 조각 모음은 하지 않습니다.
-    ja: 今度は、同じクラスターのkube-apiserverのマニフェストに`--etcd-compaction-interval=1m`があります。デフォルトは`5m`で、`0`にするとコンパクションは無効です。デフラグは行いません。
-  stage: {view: sizing, tab: measured, sizing: {tier: small, members: 1, compaction-minutes: 1, duration-minutes: 4}}
-  predict:
-    question: {en: "What does the file size do?", ko: "파일 크기는 어떻게 될까요?", ja: ファイルサイズはどうなるでしょうか。}
-    options:
-    - {en: It levels off, ko: 일정해짐, ja: 頭打ちになる}
-    - {en: It grows as before, ko: 전처럼 계속 커짐, ja: 同じように増え続ける}
-    - {en: It falls every minute, ko: 1분마다 줄어듦, ja: 1分ごとに減る}
-    right: 1
-    why:
-      en: New revisions reuse the freed pages.
-      ko: 새 리비전은 비워진 페이지를 재사용합니다.
-      ja: 新しいリビジョンは、空いたページを再利用します。
-  evidence: {part: answer}
+    en: The API server can compact regularly. The default interval is `5m`, but the shop's manifest says `0`, which means never.
+    ko: API 서버는 주기적으로 컴팩션할 수 있습니다. 기본 주기는 `5m`이지만, 상점의 매니페스트에는 컴팩션하지 않는다는 뜻인 `0`이 적혀 있습니다.
+    ja: APIサーバーは、定期的にコンパクションできます。デフォルトの間隔は`5m`ですが、ショップのマニフェストは、実行しないという意味の`0`です。
+  stage:
+    {view: overview, tab: versions, key: /registry/leases/kube-node-lease/node-1, field: spec.renewTime, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 23}
+  remember: {manifest: <<manifest>>}
+  actions:
+  - goal: <<often>>
+    text: {en: "Set the interval to `20s`, and press Save", ko: 주기를 `20s`로 바꾸고 ‘저장’을 누르세요, ja: 間隔を`20s`に変更し、「保存」を押してください}
+    hints:
+    - en: It is the value of `--etcd-compaction-interval`.
+      ko: "`--etcd-compaction-interval` 플래그의 값입니다."
+      ja: "`--etcd-compaction-interval`の値です。"
+    solution: &set [sed -i 's/compaction-interval=.*/compaction-interval=20s/' /etc/kubernetes/manifests/kube-apiserver.yaml]
+    taps: [{text: {en: Change it, ko: 바꾸기, ja: 変更する}, moves: *set}]
+  - wait: compacted > 0 && key("compact_rev_key").version > 1
+    text: {en: Wait until the old revisions go, ko: 이전 리비전이 사라질 때까지 기다리세요, ja: 古いリビジョンが消えるまで待ってください}
+  keep: [*node]
+  advice:
+  - when: <<manifest>> != was.manifest && !<<often>>
+    text:
+      en: The line must end in `=20s`, with the unit.
+      ko: 그 줄은 단위까지 넣어 `=20s`로 끝나야 합니다.
+      ja: その行の末尾は、単位を付けて`=20s`にしてください。
+  evidence: *picture
   after:
-    en: Each compaction keeps the last interval, so the history is one to two intervals long. Plan for the objects plus two intervals of changes.
-    ko: 컴팩션은 매번 마지막 한 주기를 남기므로 이력의 길이는 1~2주기입니다. 오브젝트 크기에 두 주기만큼의 변경량을 더해 계획하세요.
-    ja: コンパクションは毎回、直近の間隔1回分を残すため、履歴の長さは間隔1〜2回分です。オブジェクトのサイズに間隔2回分の変更量を加えて見積もってください。
+    en: Each compaction keeps the last interval, so one to two intervals of history remain. New writes reuse the free pages, and the file stops growing.
+    ko: 컴팩션은 마지막 한 주기를 남기므로, 이력은 한 주기에서 두 주기만큼 남습니다. 새 쓰기가 빈 페이지를 다시 쓰기 때문에 파일은 더 커지지 않습니다.
+    ja: コンパクションは直近の1間隔を残すので、履歴は1〜2間隔分になります。新しい書き込みは空きページを再利用するため、ファイルの増加は止まります。
+refused:
+- {step: 3, goal: 1, moves: [sed -i 's/compaction-interval=0/compaction-interval=20/' /etc/kubernetes/manifests/kube-apiserver.yaml]}

@@ -4,6 +4,7 @@ challenge: true
 follows: sizing
 title: {en: Stop the growth, ko: 파일 증가 멈추기, ja: ファイルの増加を止める}
 track: operations
+focused: true
 minutes: 5
 variables:
 - {name: heavy, kind: choice, default: endpoints-cache, choices: [endpoints-cache, scaler-status, sync-state]}
@@ -19,21 +20,18 @@ world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compac
 setup:
 - seq 9000 > data && kubectl create configmap dashboards --from-file=data
 - seq 2500 > data && for name in endpoints-cache scaler-status sync-state; do kubectl create configmap $name --from-file=data; done; rm data
-- kubectl create configmap heartbeat && for i in $(seq 16); do kubectl label configmap heartbeat n=$i --overwrite; done
+- for i in $(seq 8); do kubectl label configmap <<heavy>> n=0$i --overwrite; done
 - for i in 1 2; do kubectl label configmap endpoints-cache scaler-status sync-state n=$i --overwrite; done
-- for i in $(seq 3 10); do kubectl label configmap <<heavy>> n=$i --overwrite; done
 - {sleep: 1s}
 commands:
-- grep etcd-compaction-interval /etc/kubernetes/manifests/kube-apiserver.yaml
-- etcdctl get KEY -w json | jq '.kvs[0].version'
-- etcdctl get KEY --print-value-only | wc -c
+- etcdctl get /registry/leases/ --prefix --keys-only -w fields | grep -E 'Key|Version'
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: This database only grows. Find the ConfigMap whose writes took the most bytes. Then turn compaction on in kube-apiserver's manifest, so that <<least>> to {<<most>>} s of history always remain.
-    ko: 이 데이터베이스는 커지기만 합니다. 쓴 바이트가 가장 많은 컨피그맵을 찾으세요. 그런 다음 이력이 항상 <<least>>~{<<most>>}초 남도록 kube-apiserver 매니페스트에서 컴팩션을 켜세요.
-    ja: このデータベースは増える一方です。書き込まれたバイト数が最も多いConfigMapを見つけてください。次に、履歴が常に<<least>>〜{<<most>>}秒分残るように、kube-apiserverのマニフェストでコンパクションを有効にします。
-  stage: {view: keys, key: /registry/configmaps/default/dashboards, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 23}
+    en: This database only grows. Find the ConfigMap that was written most often. Then turn compaction on, so that <<least>> to {<<most>>} s of history always remain.
+    ko: 이 데이터베이스는 커지기만 합니다. 가장 자주 쓰인 컨피그맵을 찾으세요. 그런 다음 이력이 항상 <<least>>~{<<most>>}초 남도록 컴팩션을 켜세요.
+    ja: このデータベースは増える一方です。最も多く書き込まれたConfigMapを見つけてください。次に、履歴が常に<<least>>〜{<<most>>}秒分残るよう、コンパクションを有効にしてください。
+  stage: {view: overview, tab: keys, key: /registry/configmaps/default/, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 23}
   remember:
     configmaps: keys("/registry/configmaps/default/")
   goals:
@@ -42,8 +40,6 @@ steps:
     wrong:
     - enter: '"dashboards"'
       why: {en: "It is the largest, but was written only once.", ko: 크기는 가장 크지만 한 번만 썼습니다., ja: サイズは最大ですが、書き込みは1回だけです。}
-    - enter: '"heartbeat"'
-      why: {en: "It was written most often, but is very small.", ko: 쓴 횟수는 가장 많지만 크기가 아주 작습니다., ja: 書き込み回数は最多ですが、サイズがごく小さいものです。}
   - text: {en: "The interval always leaves <<least>> to {<<most>>} s of history", ko: "주기가 항상 <<least>>~{<<most>>}초의 이력을 남김", ja: "常に<<least>>〜{<<most>>}秒分の履歴が残る間隔である"}
     cel: >-
       apiservers[0].ready && [<<interval>>[size(<<interval>>) - 1]]
@@ -56,11 +52,11 @@ steps:
   - text: {en: kube-apiserver has compacted the history, ko: kube-apiserver가 이력을 컴팩션함, ja: kube-apiserverが履歴をコンパクションした}
     cel: <<compacts>>
     now:
-      en: '{string(<<compacts>> ? "it has." : "not yet. It first does so after two intervals.")}'
-      ko: '{string(<<compacts>> ? "컴팩션했습니다." : "아직 하지 않았습니다. 첫 컴팩션은 두 주기 뒤입니다.")}'
-      ja: '{string(<<compacts>> ? "実行済みです。" : "まだです。最初の実行は間隔2回分の後です。")}'
+      en: '{string(<<compacts>> ? "it has." : "wait for two intervals.")}'
+      ko: '{string(<<compacts>> ? "컴팩션했습니다." : "두 주기 동안 기다리세요.")}'
+      ja: '{string(<<compacts>> ? "完了しました。" : "2間隔分、待ってください。")}'
   keep:
-  - text: {en: All 5 ConfigMaps exist, ko: 컨피그맵 5개가 모두 있음, ja: 5個のConfigMapがすべて存在する}
+  - text: {en: All 4 ConfigMaps exist, ko: 컨피그맵 4개가 모두 있음, ja: 4個のConfigMapがすべて存在する}
     cel: was.configmaps.all(k, key(k) != null)
     lost:
       en: "Deleted: {was.configmaps.filter(k, key(k) == null)}"
@@ -75,19 +71,14 @@ steps:
       ko: 한 주기는 <<least>>초 이상, 두 주기는 {<<most>>}초 이하여야 합니다. 값에는 `s` 단위를 붙이세요.
       ja: 間隔1回分は<<least>>秒以上、2回分は{<<most>>}秒以下にします。値には単位の`s`を付けてください。
   hints:
-  - en: A key has written about its size times its `version`. The history is between one and two compaction intervals long.
-    ko: 키의 쓰기량은 대략 크기에 `version` 값을 곱한 만큼입니다. 이력의 길이는 컴팩션 주기의 1~2배입니다.
-    ja: キーの書き込み量は、およそサイズと`version`の積です。履歴の長さは、コンパクションの間隔の1〜2倍です。
-  - en: Compare the ConfigMaps in the Keys view. Then set `--etcd-compaction-interval`, press Save, and wait.
-    ko: ‘키’ 뷰에서 컨피그맵을 비교하세요. 그런 다음 `--etcd-compaction-interval` 값을 정하고 ‘저장’을 누른 뒤 기다립니다.
-    ja: 「キー」ビューでConfigMapを比べてください。次に`--etcd-compaction-interval`を設定し、「保存」を押して待ちます。
-  - en: "`sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml`"
-    ko: "`sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml`"
-    ja: "`sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml`"
+  - en: List the keys below `/registry/configmaps/`, and compare their `Version`. The history is one to two intervals long.
+    ko: "`/registry/configmaps/` 아래의 키를 조회해 `Version` 값을 비교하세요. 이력의 길이는 한 주기에서 두 주기입니다."
+    ja: "`/registry/configmaps/`以下のキーを表示し、`Version`を比べてください。履歴の長さは1〜2間隔です。"
+  - en: Set `--etcd-compaction-interval=<<least>>s`, press Save, and wait.
+    ko: "`--etcd-compaction-interval=<<least>>s`로 바꾸고 ‘저장’을 누른 뒤 기다리세요."
+    ja: "`--etcd-compaction-interval=<<least>>s`に変更して「保存」を押し、待ってください。"
 solution:
-- - >-
-    etcdctl get /registry/configmaps/default/ --prefix -w json
-    | jq -r '.kvs[] | "\(.version * (.value | length) * 3 / 4) \(.key | @base64d)"' | sort -n
+- - etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E 'Key|Version'
   - sed -i 's/compaction-interval=.*/compaction-interval=<<least>>s/' /etc/kubernetes/manifests/kube-apiserver.yaml
   - sleep $((<<least>> * 2 + 5))
 also:

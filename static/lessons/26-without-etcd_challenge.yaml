@@ -4,6 +4,7 @@ challenge: true
 follows: without-etcd
 title: {en: End an outage, ko: 장애 복구하기, ja: 障害から復旧する}
 track: operations
+focused: true
 minutes: 5
 variables:
 - {name: flag, kind: choice, default: snapshot-count, choices: [snapshot-count, client-cert-auth, listen-metrics-urls]}
@@ -22,10 +23,8 @@ setup:
 - mkdir -p /var/backups && cp /etc/kubernetes/manifests/etcd.yaml /var/backups/
 - {sleep: 9s}
 commands:
-- kubectl get pods --request-timeout=5s
 - crictl ps -a
 - crictl logs ID
-- sed -i 's/OLD/NEW/' FILE
 - kubectl scale deployment NAME --replicas=N
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
@@ -33,7 +32,8 @@ steps:
     en: Since a change on the control plane, kubectl times out. Count the running Pods of the Deployment `cart`, and repair the cluster. Then scale `cart` to 8 replicas.
     ko: 컨트롤 플레인을 변경한 뒤로 kubectl이 타임아웃됩니다. `cart` 디플로이먼트의 파드가 몇 개나 실행 중인지 보고하고 클러스터를 복구하세요. 그런 다음 레플리카를 8개로 늘리세요.
     ja: コントロールプレーンを変更してから、kubectlがタイムアウトします。Deployment `cart`のPodがいくつ動いているかを報告し、クラスターを復旧してください。その後、レプリカを8個に増やします。
-  stage: {view: overview}
+  stage: {view: overview, tab: keys, key: /registry/pods/default/, open: /etc/kubernetes/manifests/etcd.yaml}
+  status: true
   remember:
     pods: running_pods.filter(p, p.name.matches("^(cart|search)-")).map(p, p.name)
   goals:
@@ -58,7 +58,6 @@ steps:
       en: '{string(leader != "" ? "it is running." : members[0].role == "stopped" ? (<<placed>> ? "it is stopped." : "it is stopped, and its manifest is not in place. /var/backups has a copy of the faulty one.") : "it is starting.")}'
       ko: '{string(leader != "" ? "실행 중입니다." : members[0].role == "stopped" ? (<<placed>> ? "중지되어 있습니다." : "중지되어 있고 매니페스트가 제자리에 없습니다. 수정 전 사본은 /var/backups에 있습니다.") : "시작하는 중입니다.")}'
       ja: '{string(leader != "" ? "動いています。" : members[0].role == "stopped" ? (<<placed>> ? "停止しています。" : "停止しており、マニフェストが元の場所にありません。修正前のコピーは/var/backupsにあります。") : "起動中です。")}'
-    show: {view: overview, open: /etc/kubernetes/manifests/etcd.yaml, line: 14}
   - text: {en: "`cart` has 8 running Pods", ko: "`cart` 파드 8개가 실행 중임", ja: "`cart`のPodが8個動いている"}
     cel: size(<<cart>>) == 8 && object("deployments.apps", "default", "cart").spec.replicas == 8
     now:
@@ -93,21 +92,9 @@ steps:
   - en: "`crictl` works without kube-apiserver. It shows what has exited, and why. Its line `not modelled here:` names the running Pods of the Deployments."
     ko: "`crictl` 명령은 kube-apiserver 없이도 동작합니다. 무엇이 왜 종료되었는지 보여 주며, 실행 중인 디플로이먼트의 파드는 `not modelled here:` 줄에 나옵니다."
     ja: "`crictl`はkube-apiserverなしで動きます。何がなぜ終了したかを確認でき、動いているDeploymentのPodは`not modelled here:`の行に表示されます。"
-  - en: |-
-      Read the log of the exited etcd container, and correct its manifest. This replaces the text OLD with NEW:
-      `sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/etcd.yaml`
-      When kubectl responds again, run:
-      `kubectl scale deployment cart --replicas=8`
-    ko: |-
-      종료된 etcd 컨테이너의 로그를 읽고 매니페스트를 고치세요. 다음 명령은 OLD 문자열을 NEW로 바꿉니다.
-      `sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/etcd.yaml`
-      kubectl이 다시 응답하면 다음 명령을 실행하세요.
-      `kubectl scale deployment cart --replicas=8`
-    ja: |-
-      終了したetcdのコンテナのログを読み、マニフェストを修正します。次のコマンドで、文字列OLDをNEWに置き換えられます。
-      `sed -i 's/OLD/NEW/' /etc/kubernetes/manifests/etcd.yaml`
-      kubectlが応答したら、次のコマンドを実行してください。
-      `kubectl scale deployment cart --replicas=8`
+  - en: Read the log of the exited etcd container. Correct its manifest in the editor, and press Save.
+    ko: 종료된 etcd 컨테이너의 로그를 읽으세요. 편집기에서 매니페스트를 고치고 ‘저장’을 누르세요.
+    ja: 終了したetcdコンテナのログを読みます。エディターでマニフェストを直し、「保存」を押してください。
   - en: "`crictl logs $(crictl ps -a --name etcd -q | head -1)` names a misspelled flag. Remove its last letter."
     ko: "`crictl logs $(crictl ps -a --name etcd -q | head -1)` 명령에 철자가 틀린 플래그가 나옵니다. 마지막 글자를 지우세요."
     ja: "`crictl logs $(crictl ps -a --name etcd -q | head -1)`で、つづりの誤ったフラグが分かります。最後の1文字を削除してください。"

@@ -3,6 +3,7 @@ id: no-space
 challenge: true
 title: {en: The cluster rejects writes, ko: 쓰기를 거부하는 클러스터, ja: クラスターが書き込みを拒否する}
 track: incidents
+focused: true
 builds_on: [compaction]
 minutes: 10
 question:
@@ -31,7 +32,7 @@ steps:
     en: “Nobody has been able to deploy since last night. `kubectl get` works, but even `kubectl create configmap check` fails. We need everything that is in the cluster.”
     ko: “어젯밤부터 아무도 배포를 못 하고 있습니다. `kubectl get` 명령은 되는데 `kubectl create configmap check` 명령조차 실패합니다. 클러스터에 있는 것은 모두 필요합니다.”
     ja: 「昨夜から誰もデプロイできません。`kubectl get`は動きますが、`kubectl create configmap check`さえ失敗します。クラスターにあるものは、すべて必要です。」
-  stage: {view: overview}
+  stage: {view: overview, tab: keys, key: /registry/configmaps/default/}
   remember:
     configmaps: objects("configmaps", "default")
     reporters: membership.filter(m, m.alarms != [])
@@ -44,9 +45,9 @@ steps:
     wrong:
     - enter: '["m1", "m2", "m3"]'
       why:
-        en: That is a name. `etcdctl endpoint status -w table` shows a member's ID and its state.
-        ko: 이 값은 이름입니다. 멤버의 ID와 상태는 `etcdctl endpoint status -w table` 출력에 있습니다.
-        ja: それは名前です。メンバーのIDと状態は、`etcdctl endpoint status -w table`で確認できます。
+        en: That is a name. `etcdctl alarm list` shows an ID.
+        ko: 그것은 이름입니다. ID는 `etcdctl alarm list` 명령에 나옵니다.
+        ja: それは名前です。IDは`etcdctl alarm list`に表示されます。
     - enter: '["NOSPACE", "alarm:NOSPACE"]'
       why:
         en: That is the name of the alarm. `etcdctl alarm list` also shows who raised it.
@@ -64,9 +65,9 @@ steps:
         ko: 가장 큰 오브젝트이지만 한 번만 저장되었습니다.
         ja: 最大のオブジェクトですが、書き込みは1回だけです。
     unmet:
-      en: Compare the keys. A key's `version` counts its writes, even after a compaction.
-      ko: 키를 서로 비교하세요. 키의 `version` 필드는 쓰기 횟수이며, 컴팩션 후에도 남습니다.
-      ja: キーを比べてください。キーの`version`は書き込み回数で、コンパクションの後も残ります。
+      en: Compare the revisions in the picture. Which object was still being written?
+      ko: 그림의 리비전을 비교하세요. 마지막까지 쓰이던 오브젝트는 무엇인가요?
+      ja: 図のリビジョンを比べてください。最後まで書き込まれていたのは、どれでしょうか。
   - text: {en: A new ConfigMap can be created, ko: 새 컨피그맵을 생성할 수 있음, ja: 新しいConfigMapを作成できる}
     cel: <<open>> && <<created>>
     now:
@@ -98,46 +99,31 @@ steps:
       ko: 공간은 생겼지만 알람이 남아 있습니다. `etcdctl alarm disarm` 명령을 실행하세요.
       ja: 空きはできましたが、アラームが残っています。`etcdctl alarm disarm`を実行してください。
   hints:
-  - en: |-
-      The error of a write comes from etcd. Look at its status and its alarms:
-      `etcdctl endpoint status --cluster -w table`
-      `etcdctl alarm list`
-    ko: |-
-      쓰기 오류는 etcd가 보낸 것입니다. etcd의 상태와 알람을 확인하세요.
-      `etcdctl endpoint status --cluster -w table`
-      `etcdctl alarm list`
-    ja: |-
-      書き込みのエラーはetcdが返しています。etcdの状態とアラームを確認してください。
-      `etcdctl endpoint status --cluster -w table`
-      `etcdctl alarm list`
+  - en: The error of a write comes from etcd. Run `etcdctl alarm list`.
+    ko: 쓰기 오류는 etcd에서 온 것입니다. `etcdctl alarm list` 명령을 실행하세요.
+    ja: 書き込みのエラーは、etcdが返しています。`etcdctl alarm list`を実行してください。
   - en: A member's database file reached its quota and raised the `NOSPACE` alarm. Now the whole cluster accepts only reads and deletes. The current objects are far smaller than the file.
     ko: 한 멤버의 데이터베이스 파일이 쿼터에 도달해 `NOSPACE` 알람이 발생했습니다. 이제 클러스터 전체가 읽기와 삭제만 받습니다. 현재 오브젝트를 모두 합쳐도 파일보다 훨씬 작습니다.
     ja: あるメンバーのデータベースファイルがクォータに達し、`NOSPACE`アラームが発生しました。クラスター全体が読み込みと削除しか受け付けません。現在のオブジェクトの合計は、ファイルよりはるかに小さい値です。
-  - en: >-
-      Every revision stores the whole value again. `version` counts a key's writes:
-      `etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'`
-    ko: >-
-      리비전마다 값 전체가 다시 저장됩니다. `version` 필드는 키를 쓴 횟수입니다:
-      `etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'`
-    ja: >-
-      リビジョンごとに、値全体が保存し直されます。`version`はキーへの書き込み回数です:
-      `etcdctl get /registry/configmaps/ --prefix --keys-only -w fields | grep -E '"(Key|Version)"'`
+  - en: Every write stores the whole value again. In the picture, one ConfigMap has a much later revision than the others.
+    ko: 쓰기는 매번 값 전체를 다시 저장합니다. 그림에서 컨피그맵 하나만 리비전이 훨씬 큽니다.
+    ja: 書き込みのたびに、値全体が保存されます。図では、1つのConfigMapだけリビジョンがずっと新しくなっています。
   - en: Drop the old revisions, then shrink the file of every member to less than half of the quota. The alarm does not clear itself.
     ko: 이전 리비전을 버린 다음 모든 멤버의 파일을 쿼터의 절반 미만으로 줄이세요. 알람은 저절로 해제되지 않습니다.
     ja: 古いリビジョンを捨ててから、全メンバーのファイルをクォータの半分未満に縮めてください。アラームは自動では解除されません。
   - en: |-
       Run these in order, and then create a ConfigMap:
-      `etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`
+      `etcdctl compact {key("/registry/configmaps/default/<<culprit>>").mod_revision}`
       `etcdctl defrag --cluster`
       `etcdctl alarm disarm`
     ko: |-
       다음 명령을 차례로 실행한 뒤 컨피그맵을 생성하세요.
-      `etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`
+      `etcdctl compact {key("/registry/configmaps/default/<<culprit>>").mod_revision}`
       `etcdctl defrag --cluster`
       `etcdctl alarm disarm`
     ja: |-
       次のコマンドを順に実行し、ConfigMapを作成してください。
-      `etcdctl compaction --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')`
+      `etcdctl compact {key("/registry/configmaps/default/<<culprit>>").mod_revision}`
       `etcdctl defrag --cluster`
       `etcdctl alarm disarm`
 solution:
