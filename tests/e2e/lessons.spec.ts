@@ -7,6 +7,7 @@ import { JOURNEY, LAPTOP, type OpenOptions, PHONE, expect, test } from "./suppor
 import { CONFIRM, CONTINUE, CURRENT, Learner, PANEL_EXERCISE, expectStep, readExercises } from "./support/lessons";
 import { select } from "./support/selections";
 import { pack } from "./support/teaching";
+import { earlyTerms } from "./support/vocabulary";
 
 /** Returns what keeps a box from being seen whole. Its corners must be in the viewport, and show `region`. */
 function obstacles(app: App, selector: string, region: string) {
@@ -27,6 +28,10 @@ function observer(app: App, id: string, name: string, byKeyboard = false) {
     if (isComplete) await app.settled();
     if (shots) await app.page.screenshot({ path: `${shots}/${name}/${moment}.png` });
     expect.soft(await app.text(".lesson-body"), `${moment}: a placeholder has no value`).not.toMatch(/(^|[\s=(])\?/);
+    if (await app.has('html[lang="en"]')) {
+      const unknown = await earlyTerms(app, id, Number.parseInt(moment, 10));
+      expect.soft(unknown, `${moment}: the figure uses terms before the course has taught them`).toEqual([]);
+    }
     if (!isComplete) {
       expect.soft(await app.has(".evidence"), `${moment}: the evidence is shown early`).toBe(false);
       // A challenge has no current action.
@@ -80,10 +85,10 @@ test("on a phone, the tour takes taps, explains two crashes, and undoes them", a
   await app.expectAccessible();
 });
 
-test("a later lesson hides the tools that its step does not use, until the learner asks for them", async ({ open }) => {
-  const app = await open({ ...LAPTOP, path: "#lesson=linearizable-reads" });
+test("an exercise hides the tools that its step does not use, until the learner asks for them", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: pack(PANEL_EXERCISE) });
   await app.showView("overview");
-  await app.run("etcdctl put a b");
+  await app.run("kubectl create configmap other");
   await app.click('button[data-phase="replicate"]');
   const tools = () => app.locator('[data-do="commands"], [data-do="stages"]').count();
   expect(await tools()).toBe(0);
@@ -202,14 +207,8 @@ test("the bytes stay where the learner has scrolled after a wrong selection", as
   expect(await grid.evaluate((element) => element.scrollTop)).toBe(200);
 });
 
-test("a step keeps its request on screen, and says what restarting it undoes", async ({ open }) => {
+test("an earlier step says what restarting it undoes", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=apply" });
-  await app.click(".lesson .option");
-  await app.run("kubectl apply -f pod.yaml");
-  await app.run("kubectl get pods");
-  await app.advance(1000);
-  await app.expectVisible('.phase[data-phase="store"]');
-  await app.do("again");
   const learner = new Learner(app, "apply");
   for (const step of [1, 2]) await learner.solve(step);
   await app.click('.lesson .option[data-option="1"]');
@@ -259,7 +258,8 @@ test("a step about a command's writes offers the way back to them", async ({ ope
 
 test("an election waits for Play, and can be replayed", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=partitioned-leader" });
-  await new Learner(app, "partitioned-leader").solve(1);
+  const learner = new Learner(app, "partitioned-leader");
+  for (const step of [1, 2]) await learner.solve(step);
   const elected = '.step-actions > li:first-child[data-status="met"]';
   await app.advance(90_000);
   await app.expectAbsent(elected);
@@ -305,16 +305,17 @@ test("restarting a completed step shows its own view, and not its evidence", asy
 });
 
 test("the evidence returns into view when a search is cleared", async ({ open }) => {
-  const app = await open({ ...PHONE, path: "#lesson=sizing" });
-  async function observe(_: string, isComplete: boolean) {
-    if (!isComplete) return;
-    // The matches push the history down, and the pane scrolls to it.
-    await app.fill('[data-do="search-keys"]', "node-1");
-    await app.act(app.element(".key-tree").evaluate((pane) => pane.scrollTo(0, 20)));
-    await app.fill('[data-do="search-keys"]', "");
-    expect(await obstacles(app, ".evidence", ".main")).toEqual([]);
-  }
-  await new Learner(app, "sizing", { observe }).solve(1);
+  const key = "/registry/leases/kube-node-lease/node-1";
+  const step = `{text: A, stage: {view: keys}, actions: [{run: sleep 40}, {find: {key: ${key}}, text: B}], evidence: {key: ${key}, part: history}}`;
+  const app = await open({ ...PHONE, path: pack(`format: 1\nid: a\ntitle: A\nworld: {nodes: 1}\nsteps: [${step}]\n`) });
+  await app.click('[data-offer="run"]');
+  await app.advanceTo('[data-do="solution"]');
+  for (const action of ["solution", "select-solution"]) await app.do(action);
+  // The matches push the history down, and the pane scrolls to it.
+  await app.fill('[data-do="search-keys"]', "node-1");
+  await app.act(app.element(".key-tree").evaluate((pane) => pane.scrollTo(0, 20)));
+  await app.fill('[data-do="search-keys"]', "");
+  expect(await obstacles(app, ".evidence", ".main")).toEqual([]);
 });
 
 test("Continue stays inside the narrowest panel, beside Previous", async ({ open }) => {

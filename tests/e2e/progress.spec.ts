@@ -1,5 +1,6 @@
 // Saving, resuming, exporting and merging lesson progress.
 
+import { readFileSync } from "node:fs";
 import { JOURNEY, LAPTOP, expect, test } from "./support/fixtures";
 import { CONTINUE, Learner, expectStep } from "./support/lessons";
 
@@ -55,4 +56,29 @@ test("a reload stays at a completed step until the learner continues", async ({ 
   await app.expectVisible(".evidence");
   await app.click(CONTINUE);
   await expectStep(app, 2);
+});
+
+test("essentials that were finished in another version stay so, and Learn suggests what to do next", async ({
+  open,
+}) => {
+  const progress = JSON.parse(readFileSync("crates/app/lesson/tests/published/0.3.0/progress.json", "utf8"));
+  const [lesson, challenge] = progress.lessons;
+  const as = (result: typeof lesson, id: string) => ({ ...result, lesson: { ...result.lesson, id } });
+  const essentials = ["apply", "revisions", "deployment", "encryption", "leader", "cache"];
+  const lessons = [
+    as(lesson, "tour"),
+    ...essentials.flatMap((id) => [as(lesson, id), as(challenge, `${id}-challenge`)]),
+  ];
+  const app = await open({ ...LAPTOP, path: "#learn" });
+  await app.upload('[data-do="progressed"]', "lessons.json", JSON.stringify({ ...progress, lessons }));
+  await app.expectText(".suggestion >> nth=0", "Why three members");
+  await app.expectText(".suggestion >> nth=1", "Every write is slow");
+  await app.expectAccessible();
+  await app.do("next-lesson");
+  await expect(app.page).toHaveURL(/lesson=quorum/);
+});
+
+test("a link to a former lesson opens its successor", async ({ open }) => {
+  const app = await open({ path: "#lesson=stale-read" });
+  await app.expectText(".lesson h2", "Linearizable reads");
 });

@@ -242,7 +242,7 @@ export class Learner {
       const name = member === "leader" ? await this.app.attribute(".picture .leads", "data-member") : member;
       return this.activate(`.picture [data-do="${fault}-${name}"]`);
     }
-    await this.app.showView("raft");
+    if (!(await this.app.has(".raft .member"))) await this.app.showView("raft");
     const name =
       member === "leader" ? await this.app.attribute('.raft .member[data-role="leader"]', "data-member") : member;
     if (fault === "crash" || fault === "restart") return this.activate(`[data-do="${fault}-${name}"]`);
