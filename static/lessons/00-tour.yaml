@@ -65,14 +65,14 @@ steps:
       ja: "`color: red`の単語だけを変更してください。`#`で始まる値は引用符で囲みます。「やり直す」で、ファイルは元に戻ります。"
   evidence: {part: picture}
   after:
-    en: Your color is now in *etcd*, the database of Kubernetes. etcd stores each object under a path, its *key*.
-    ko: 고른 색이 쿠버네티스의 데이터베이스인 *etcd*에 들어갔습니다. etcd는 오브젝트마다 경로를 붙여 저장하는데, 이 경로를 *키*(key)라고 합니다.
-    ja: 選んだ色が、Kubernetesのデータベースである*etcd*に入りました。etcdは各オブジェクトにパスを付けて保存します。このパスが*キー*(key)です。
+    en: Your color is now in *etcd*, the database of Kubernetes. etcd stores each object under a path, its *key*, and gives each write a number, its *revision*.
+    ko: 고른 색이 쿠버네티스의 데이터베이스인 *etcd*에 들어갔습니다. etcd는 오브젝트를 *키*(key)라는 경로에 저장하고, 쓰기마다 *리비전*(revision)이라는 번호를 붙입니다.
+    ja: 選んだ色が、Kubernetesのデータベースである*etcd*に入りました。etcdは、オブジェクトを*キー*(key)というパスに保存し、書き込みごとに*リビジョン*(revision)という番号を付けます。
 - title: {en: Is the first color gone?, ko: 처음 색은 사라질까요?, ja: 最初の色は消えるのか}
   text:
-    en: etcd numbers the writes of all programs with one counter. The number of a write is its *revision*.
-    ko: etcd는 모든 프로그램의 쓰기에 카운터 하나로 번호를 매깁니다. 이 번호가 그 쓰기의 *리비전*(revision)입니다.
-    ja: etcdは、どのプログラムの書き込みにも1つのカウンターで番号を付けます。この番号が、その書き込みの*リビジョン*(revision)です。
+    en: Revisions come from one counter, which counts the writes of all programs.
+    ko: 리비전은 모든 프로그램의 쓰기를 세는 카운터 하나에서 나옵니다.
+    ja: リビジョンは、すべてのプログラムの書き込みを数える1つのカウンターから付けられます。
   stage: *versions
   remember:
     color: <<color>>

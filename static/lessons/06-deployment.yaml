@@ -3,7 +3,7 @@ id: deployment
 title: {en: Controllers, ko: 컨트롤러, ja: コントローラー}
 track: storage
 essential: true
-teaches: [scheduler, kubelet]
+teaches: [conflict, scheduler, kubelet]
 minutes: 6
 question:
   en: Who turns a Deployment into Pods?
@@ -19,9 +19,9 @@ world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
 steps:
 - title: {en: Who creates the Pod?, ko: 파드는 누가 만들까요?, ja: Podを作るのは誰か}
   text:
-    en: Your shop needs its web server again. This time, the picture shows each write as a mark, with a row for each object.
-    ko: 상점의 웹 서버를 다시 만듭니다. 이번 그림에서 각 행은 오브젝트, 각 기호는 쓰기 1건입니다.
-    ja: ショップのWebサーバーを、もう一度作ります。今回の図では、1つの行が1つのオブジェクト、1つの印が1回の書き込みです。
+    en: "Your shop needs its web server again. The picture has a row for each object, and a mark for each write. A hollow mark is a *conflict*: a write that came too late, and was not stored."
+    ko: 상점에 다시 웹 서버가 필요합니다. 그림에는 오브젝트마다 행이 하나, 쓰기마다 기호가 하나 있습니다. 속이 빈 기호는 너무 늦어서 저장되지 않은 쓰기, 즉 *충돌*입니다.
+    ja: ショップには、再びWebサーバーが必要です。図には、オブジェクトごとに行が、書き込みごとに印があります。白抜きの印は*競合*で、間に合わずに保存されなかった書き込みです。
   stage: {view: changes}
   actions:
   - goal: <<pods>>.exists(p, p.status.phase == "Running")
