@@ -194,7 +194,7 @@ test("an unknown answer opens Learn, and pasted text stays out of the URL and st
 
 test("a failed request links to its answer, except in a challenge", async ({ open }) => {
   for (const [path, links] of [
-    ["#lesson=no-space", 0],
+    ["#lesson=corrupt-value", 0],
     ["#lesson=conflict", 1],
   ] as const) {
     const app = await open({ path, view: "overview" });

@@ -239,8 +239,9 @@ test("a challenge names a loss, goes back, and offers another variant", async ({
   await app.expectText(".lesson-body", "The encryption key spring");
   await app.do("skip");
   await app.expectText(".lesson .recap", "The first key writes");
-  await app.do("next");
-  await expect(app.page).toHaveURL(/lesson=kms/);
+  // The next lesson builds on the one that this learner has skipped.
+  await app.do("finish");
+  await app.expectVisible(".learn [data-lesson]");
 });
 
 test("a step about a command's writes offers the way back to them", async ({ open }) => {

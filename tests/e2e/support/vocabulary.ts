@@ -39,13 +39,14 @@ export async function earlyTerms(app: App, id: string, step: number) {
   const isKnown = ({ id, term, everyday }: (typeof GLOSSARY)[number]) =>
     everyday || taught.includes(id) || (lesson.teaches?.includes(id) && read.includes(`*${term.toLowerCase()}`));
   const known = GLOSSARY.filter(isKnown).map(({ term }) => term.toLowerCase());
-  // Code and data are what a program prints.
+  // Code, data and the names of programs are not terms.
   const labels = await app.element(".main").evaluate((main) => {
     const walker = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
     const texts = [];
     while (walker.nextNode()) {
       const parent = walker.currentNode.parentElement!;
-      const isLabel = parent.checkVisibility() && !parent.closest("code, pre, .mono, .visually-hidden");
+      const isLabel =
+        parent.checkVisibility() && !parent.closest('code, pre, .mono, .visually-hidden, .main [lang="en"]');
       if (isLabel) texts.push(walker.currentNode.textContent);
     }
     return texts.join("\n");
