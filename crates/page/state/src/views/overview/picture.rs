@@ -108,11 +108,11 @@ pub fn election(t: T, network: Network, replication: &Replication) -> Vec<(Ballo
             _ => Some((Ballot::Refused, say!(t, msg::PICTURE_VOTE_REFUSED, voter, candidate))),
         }
     };
-    let timers =
-        running().filter_map(|m| Some((replication.replica(&m.name)?.election_timer?.left, &m.name)));
-    let awaited = timers.min().filter(|_| leader.is_none()).map(|(left, name)| {
-        (Ballot::Awaited, say!(t, msg::PICTURE_VOTE_AWAITED, name, n = left.div_ceil(1_000_000_000)))
-    });
+    let timers = running().filter_map(|m| Some(replication.replica(&m.name)?.election_timer?.left));
+    let awaited = timers
+        .min()
+        .filter(|_| leader.is_none())
+        .map(|left| (Ballot::Awaited, say!(t, msg::PICTURE_VOTE_AWAITED, n = left.div_ceil(1_000_000_000))));
     rounds.flat_map(|round| &round.responses).filter_map(line).chain(awaited).collect()
 }
 
