@@ -11,7 +11,7 @@ question:
   ja: リーダーがクラッシュすると、書き込みは失われるでしょうか。
 # With a long election timeout, a leader that is left alone still leads when the next command arrives.
 # With this seed, the member that is behind requests votes first, and is refused.
-world: {seed: 28, members: 3, nodes: 0, controllers: false, etcd_flags: --election-timeout=4000 --heartbeat-interval=500}
+world: {seed: 242, members: 3, nodes: 0, controllers: false, etcd_flags: --election-timeout=4000 --heartbeat-interval=500}
 expressions:
   color: object("configmaps", "default", "shop").data.color
   order: '"/registry/configmaps/default/order-1"'

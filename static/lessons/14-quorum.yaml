@@ -1,6 +1,6 @@
 format: 1
 id: quorum
-title: {en: Why three members, ko: 멤버가 3개인 이유, ja: メンバーが3台の理由}
+title: {en: Why three members, ko: 멤버가 3개인 이유, ja: メンバーを3台にする理由}
 track: replication
 focused: true
 builds_on: [leader]
@@ -27,8 +27,8 @@ steps:
       ko: 멤버 하나가 더 멈춥니다. 상점은 주문을 받을 수 있을까요?
       ja: もう1台クラッシュします。ショップは注文を受けられるでしょうか。
     options:
-    - {en: "Yes: two of the last three are a majority", ko: "받을 수 있음: 남은 3개 중 2개는 과반수임", ja: "受けられる: 残り3台中2台は過半数"}
-    - {en: "No: the write times out", ko: "받을 수 없음: 쓰기가 타임아웃됨", ja: "受けられない: 書き込みがタイムアウトする"}
+    - {en: "Yes, two of the last three are a majority", ko: 받을 수 있음(남은 3개 중 2개는 과반수), ja: 受けられる(残り3台中2台は過半数)}
+    - {en: "No, the write times out", ko: 받을 수 없음(쓰기 타임아웃), ja: 受けられない(書き込みがタイムアウト)}
     right: 2
     why:
       en: A quorum is more than half of all members, running or not. Here that is three.
@@ -42,14 +42,14 @@ steps:
     solution: [&m3-crashes {fault: crash, member: m3}]
   - goal: size(<<down>>) == 1 && <<orders>>.exists(r, r.code >= 500)
     text:
-      en: Try to create the ConfigMap `order-2`, and wait
-      ko: "`order-2` 컨피그맵을 생성해 보고, 결과를 기다리세요"
-      ja: ConfigMap `order-2`の作成を試し、結果を待ってください
+      en: Try to create the ConfigMap `order-2`. To wait only briefly, add `--request-timeout=5s`
+      ko: "`order-2` 컨피그맵을 생성해 보세요. 오래 기다리지 않도록 `--request-timeout=5s` 플래그를 붙이세요"
+      ja: ConfigMap `order-2`の作成を試してください。長く待たないよう、`--request-timeout=5s`を付けます
     hints:
-    - en: "`kubectl create configmap order-2`"
-      ko: "`kubectl create configmap order-2`"
-      ja: "`kubectl create configmap order-2`"
-    solution: &order [kubectl create configmap order-2]
+    - en: "`kubectl create configmap order-2 --request-timeout=5s`"
+      ko: "`kubectl create configmap order-2 --request-timeout=5s`"
+      ja: "`kubectl create configmap order-2 --request-timeout=5s`"
+    solution: &order [kubectl create configmap order-2 --request-timeout=5s]
     taps: [{text: {en: Create it, ko: 생성하기, ja: 作成する}, moves: *order}]
   keep:
   - &m4-down
@@ -149,8 +149,8 @@ steps:
   evidence: *picture
   after:
     en: Two of three are a quorum. To survive two failures, you need five members, so use three or five.
-    ko: 3개 중 2개는 쿼럼입니다. 장애 2개를 견디려면 5개가 필요하므로, 멤버는 3개나 5개로 운영하세요.
-    ja: 3台中2台はクォーラムです。2台の障害に耐えるには5台必要なので、3台か5台で運用します。
+    ko: 3개 중 2개면 쿼럼을 충족합니다. 장애 2개를 견디려면 5개가 필요하므로, 멤버는 3개나 5개로 운영하세요.
+    ja: 3台中2台でクォーラムを満たします。2台の障害に耐えるには5台必要なので、3台か5台で運用します。
 also:
 - {step: 1, moves: [{fault: crash, member: leader}, kubectl create cm a]}
 - {step: 3, moves: [{fault: crash, member: leader}, {sleep: 5s}, kubectl create cm a]}

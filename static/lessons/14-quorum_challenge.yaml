@@ -2,7 +2,7 @@ format: 1
 id: quorum-challenge
 challenge: true
 follows: quorum
-title: {en: Stop a member without losing quorum, ko: 쿼럼을 잃지 않고 멤버 중지하기, ja: クォーラムを失わずにメンバーを停止する}
+title: {en: Stop a member safely, ko: 멤버를 안전하게 중지하기, ja: メンバーを安全に止める}
 track: replication
 focused: true
 minutes: 5

@@ -91,7 +91,10 @@ steps:
       ja: "`blue`を持つのはm1だけで、そのエントリは枠が破線です。クォーラムを待つ間に、etcdctlがタイムアウトしました。"
   actions:
   - goal: raft.isolated == ["m1"]
-    text: {en: Isolate the leader, ko: 리더를 격리하세요, ja: リーダーを隔離してください}
+    text:
+      en: Isolate the leader. Select a member to see what you can do to it
+      ko: 리더를 격리하세요. 멤버를 선택하면 할 수 있는 동작이 나옵니다
+      ja: リーダーを隔離してください。メンバーを選択すると、できる操作が表示されます
     hints:
     - {en: "Select m1 in the picture, and press Isolate", ko: 그림에서 m1 멤버를 선택하고 ‘격리’를 누르세요, ja: 図でm1を選択し、「隔離」を押してください}
     solution: [&isolate {fault: isolate, member: m1}]
@@ -168,8 +171,8 @@ steps:
   evidence: *logs
   after:
     en: Two of three are a quorum, so this side commits, in a new term. Only one side can have a quorum.
-    ko: 3개 중 2개는 쿼럼이므로 이쪽은 새 임기에서 커밋합니다. 쿼럼은 한쪽에만 생길 수 있습니다.
-    ja: 3台中2台はクォーラムなので、こちら側は新しい任期でコミットできます。クォーラムになれるのは、片側だけです。
+    ko: 3개 중 2개면 쿼럼을 충족하므로 이쪽은 새 임기에서 커밋합니다. 쿼럼은 한쪽에만 생길 수 있습니다.
+    ja: 3台中2台でクォーラムを満たすので、こちら側は新しい任期でコミットできます。クォーラムになれるのは、片側だけです。
 - title: {en: Which log wins?, ko: 어느 로그가 남을까요?, ja: どちらのログが残るか}
   text:
     en: The two sides now have different entries at the same position.

@@ -46,9 +46,9 @@ steps:
     wrong:
     - enter: '"<<new>>"'
       why:
-        en: That is the current one. If <<member>> has caught up already, read at an earlier revision with `--rev`.
-        ko: 그것은 현재 값입니다. <<member>> 멤버가 이미 따라잡았다면, `--rev` 플래그로 이전 리비전을 읽으세요.
-        ja: それは現在の値です。<<member>>がすでに追いついた場合は、`--rev`で以前のリビジョンを読み込んでください。
+        en: That is the current one. If <<member>> has caught up already, read with `--rev={was.revision - 1}`.
+        ko: 그것은 현재 값입니다. <<member>> 멤버가 이미 따라잡았다면 `--rev={was.revision - 1}` 플래그로 읽으세요.
+        ja: それは現在の値です。<<member>>がすでに追いついた場合は、`--rev={was.revision - 1}`で読み込んでください。
   - text: {en: The current coupon, ko: 현재 쿠폰, ja: 現在のクーポン}
     enter: '"<<new>>"'
     wrong:
@@ -74,9 +74,9 @@ steps:
       ko: <<member>> 멤버는 고립되어 기본 읽기가 실패합니다. `--consistency=s` 플래그를 붙이거나 다른 멤버에서 읽으세요.
       ja: <<member>>は孤立しているため、デフォルトの読み込みは失敗します。`--consistency=s`を付けるか、別のメンバーから読み込んでください。
   hints:
-  - en: "Read twice: as the website does, and then with a default read from another member. Reconnect <<member>> last."
-    ko: 두 번 읽으세요. 한 번은 웹사이트와 같은 방법으로, 한 번은 다른 멤버에서 기본 방식으로 읽습니다. <<member>> 멤버는 마지막에 다시 연결하세요.
-    ja: 2回読み込みます。まずサイトと同じ方法で、次に別のメンバーからデフォルトの方法で読み込みます。<<member>>の再接続は最後です。
+  - en: While <<member>> is cut off, read as the website does, and then with a default read from another member. If it has caught up, `--rev={was.revision - 1}` shows what it had.
+    ko: <<member>> 멤버가 고립된 동안 웹사이트와 같은 방법으로 읽고, 다른 멤버에서도 기본 방식으로 읽으세요. 이미 따라잡았다면 `--rev={was.revision - 1}` 플래그로 예전 값을 볼 수 있습니다.
+    ja: <<member>>が孤立している間に、サイトと同じ方法で読み込み、別のメンバーからもデフォルトの方法で読み込みます。すでに追いついた場合は、`--rev={was.revision - 1}`で以前の値を確認できます。
   - en: |-
       `etcdctl --endpoints=127.0.0.1:{string("<<member>>" == "m1" ? 2379 : 22379)} get /coupon --consistency=s`
       `etcdctl --endpoints=127.0.0.1:32379 get /coupon`

@@ -149,14 +149,16 @@ steps:
       ja: クォーラムが残っていれば、リーダーが新しいメンバーにすべてのデータを送ります。
   actions:
   - run: &add etcdctl member add m3 --peer-urls=https://etcd3:2380 --learner
-    text: {en: "Add it, with its address.", ko: 주소와 함께 추가하세요., ja: アドレスを指定して追加してください。}
+    text:
+      en: Add it. Until it starts, it is known only by a new ID.
+      ko: 멤버를 추가하세요. 시작되기 전에는 새 ID로만 표시됩니다.
+      ja: 追加してください。起動するまでは、新しいIDだけで表示されます。
     cel: <<new>> != []
   - goal: <<joins>>
-    stage: {open: ~/etcd-3.yaml, line: 22}
     text:
-      en: In the editor, change `new` to `existing`, and press Save
-      ko: 편집기에서 `new` 값을 `existing`으로 바꾸고 ‘저장’을 누르세요
-      ja: エディターで`new`を`existing`に変更し、「保存」を押してください
+      en: Open it with `vi ~/etcd-3.yaml`. In line 22, change `new` to `existing`, and save
+      ko: "`vi ~/etcd-3.yaml` 명령으로 파일을 여세요. 22번째 줄의 `new` 값을 `existing`으로 바꾸고 저장하세요"
+      ja: "`vi ~/etcd-3.yaml`で開き、22行目の`new`を`existing`に変更して保存してください"
     hints:
     - en: It is the value of `--initial-cluster-state`.
       ko: "`--initial-cluster-state` 플래그의 값입니다."

@@ -70,12 +70,14 @@ steps:
       en: Without `--from-file`, `big` is too small. Delete and recreate it.
       ko: "`--from-file` 플래그가 없으면 `big` 컨피그맵이 너무 작습니다. 삭제하고 다시 만드세요."
       ja: "`--from-file`がないと、`big`が小さすぎます。削除して作り直してください。"
+  - when: key("/registry/configmaps/default/big") == null && keys("/registry/configmaps/default/") != []
+    text: {en: Name it `big`., ko: "`big` 이름으로 생성하세요.", ja: 名前は`big`にしてください。}
   evidence: {page: {key: /registry/configmaps/default/big}}
   claims: ['page("/registry/configmaps/default/big").overflow > 1']
   after:
-    en: etcd stores the whole value as one *row*. It fills page {page("/registry/configmaps/default/big").id} and the {page("/registry/configmaps/default/big").overflow} *overflow pages* after it.
-    ko: etcd는 값 전체를 *행*(row) 하나로 저장합니다. 이 행은 {page("/registry/configmaps/default/big").id}번 페이지와 그 뒤의 *오버플로 페이지* {page("/registry/configmaps/default/big").overflow}개를 차지합니다.
-    ja: etcdは値全体を1個の*行*(row)として保存します。この行は、ページ{page("/registry/configmaps/default/big").id}と、続く{page("/registry/configmaps/default/big").overflow}個の*オーバーフローページ*を占めます。
+    en: etcd stores the whole value as one *row*. It is in page {page("/registry/configmaps/default/big").id} and the {page("/registry/configmaps/default/big").overflow} *overflow pages* after it.
+    ko: etcd는 값 전체를 *행* 하나로 저장합니다. 이 행은 {page("/registry/configmaps/default/big").id}번 페이지와 그 뒤의 *오버플로 페이지* {page("/registry/configmaps/default/big").overflow}개 안에 있습니다.
+    ja: etcdは、値全体を1つの*行*として保存します。この行は、ページ{page("/registry/configmaps/default/big").id}と、続く{page("/registry/configmaps/default/big").overflow}個の*オーバーフローページ*の中にあります。
 - title: {en: "What does an update overwrite?", ko: "업데이트는 무엇을 덮어쓸까요?", ja: 更新は何を上書きするか}
   text:
     en: Before the update, `big` starts at page {page("/registry/configmaps/default/big").id}.
@@ -188,3 +190,4 @@ steps:
     ja: パスワードは、少なくともコンパクションまでは、ファイルとそのバックアップに残ります。保存時の暗号化を使ってください。
 refused:
 - {step: 1, goal: 1, moves: [kubectl create configmap big]}
+- {step: 1, goal: 1, moves: [kubectl create configmap bgi --from-file=products.txt]}

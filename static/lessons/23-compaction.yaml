@@ -28,7 +28,7 @@ steps:
       ko: 잘못된 스크립트가 레이블 하나를 계속 바꿉니다. 파일이 가득 찰까요?
       ja: 不具合のあるスクリプトが、1つのラベルを変更し続けます。ファイルは満杯になるでしょうか。
     options:
-    - {en: "No, it is still one object", ko: "아니요, 오브젝트는 여전히 하나임", ja: "ならない: オブジェクトは1つのまま"}
+    - {en: "No, it is still one object", ko: "차지 않음(오브젝트는 여전히 하나)", ja: "ならない: オブジェクトは1つのまま"}
     - {en: After many thousands of changes, ko: 수만 번 바꾼 뒤에, ja: 数万回の変更でなる}
     - {en: After a few dozen changes, ko: 수십 번 바꾼 뒤에, ja: 数十回の変更でなる}
     right: 3
@@ -44,7 +44,7 @@ steps:
     typed: true
     text:
       en: A member has raised an *alarm*. List it.
-      ko: 멤버가 *알람*을 울렸습니다. 알람 목록을 조회하세요.
+      ko: 멤버에서 *알람*이 발생했습니다. 알람 목록을 조회하세요.
       ja: メンバーが*アラーム*を出しました。一覧を表示してください。
   - enter: '["NOSPACE", "alarm:NOSPACE"]'
     text: {en: What is the alarm called?, ko: 알람의 이름은 무엇인가요?, ja: アラームの名前は何ですか。}
@@ -67,7 +67,7 @@ steps:
       ja: メンバーが停止しました。このステップには3台すべてが必要です。
   evidence: &sizes {part: sizes}
   after:
-    en: While it is on, the whole cluster accepts only reads and deletes.
+    en: While the alarm is on, the whole cluster accepts only reads and deletes.
     ko: 알람이 켜져 있는 동안 클러스터 전체가 읽기와 삭제만 받습니다.
     ja: アラームが出ている間、クラスター全体が読み込みと削除しか受け付けません。
 - title: {en: What does compaction free?, ko: 컴팩션은 무엇을 비울까요?, ja: コンパクションが解放するもの}
@@ -90,7 +90,7 @@ steps:
   - run: kubectl get configmap big -o yaml | grep resourceVersion
     text:
       en: Look up the revision of the last write of `big`.
-      ko: "`big` 컨피그맵을 마지막으로 쓴 리비전을 조회하세요."
+      ko: "`big` 컨피그맵이 마지막으로 변경된 리비전을 조회하세요."
       ja: "`big`を最後に書き込んだリビジョンを調べてください。"
     cel: compacted > 0 || new_requests.exists(r, r.resource == "configmaps" && r.code == 200)
   - goal: size(history("/registry/configmaps/default/big")) < 3
@@ -139,9 +139,9 @@ steps:
   keep: [*running]
   evidence: *sizes
   after:
-    en: A member serves no reads or writes while it is defragmented. Do one at a time, and only when much of the file is free.
-    ko: 조각 모음 중인 멤버는 읽기와 쓰기를 처리하지 못합니다. 파일에 빈 공간이 많을 때만, 한 번에 하나씩 실행하세요.
-    ja: デフラグ中のメンバーは、読み書きを処理できません。ファイルの空きが多いときにだけ、1台ずつ実行してください。
+    en: A member serves nothing while it is defragmented, so `--cluster` takes them one at a time.
+    ko: 조각 모음 중인 멤버는 요청을 처리하지 못합니다. 그래서 `--cluster` 플래그는 멤버를 하나씩 차례로 처리합니다.
+    ja: デフラグ中のメンバーは、リクエストを処理できません。そのため`--cluster`は、1台ずつ順に実行します。
 - title: {en: Can the shop take orders again?, ko: 상점은 다시 주문을 받을 수 있을까요?, ja: ショップは注文を再開できるか}
   text:
     en: Every file has room now, but an alarm never ends by itself.

@@ -55,13 +55,16 @@ steps:
   - text: {en: The shop has only `order-1`, ko: 상점에 `order-1` 주문만 있음, ja: ショップの注文が`order-1`だけである}
     cel: <<first>> != null && <<second>> == null
     lost: {en: The orders have changed too early., ko: 주문이 너무 일찍 바뀌었습니다., ja: 注文を変更するのが早すぎました。}
+  advice:
+  - when: '!<<saved>> && last_command.exists(c, c.line.contains("snapshot save") && c.status == 0)'
+    text: {en: Name the file `backup.db`., ko: 파일 이름은 `backup.db`로 하세요., ja: ファイル名は`backup.db`にしてください。}
   evidence: {output: REVISION}
   after:
     en: "`order-1` was written no later, so the snapshot has it. Certificates and encryption keys are not in etcd: back those up separately."
     ko: "`order-1` 주문은 그때까지 쓰였으므로 스냅샷에 들어 있습니다. 인증서와 암호화 키는 etcd에 없으니 따로 백업하세요."
     ja: "`order-1`はそれまでに書き込まれたので、スナップショットに入っています。証明書と暗号鍵はetcdにないため、別にバックアップしてください。"
 - title: {en: What happens after it?, ko: 백업한 뒤에 생긴 일, ja: バックアップの後で}
-  text: {en: "The day goes on, and someone makes a mistake.", ko: "영업은 계속되고, 누군가 실수를 합니다.", ja: 営業は続き、誰かがミスをします。}
+  text: {en: "The day goes on, and someone makes a mistake.", ko: "영업은 계속되고, 누군가 실수를 합니다.", ja: 営業を続けるうちに、誰かがミスをします。}
   stage: *orders
   freeze: true
   remember: {saves: 'size(etcd_requests.filter(r, r.verb == "snapshot" && r.command.contains("backup.db")))'}
@@ -150,6 +153,11 @@ steps:
     cel: '!<<pointed>> || commands.exists(c, c.status == 0 && c.line.matches("snapshot restore.*restored"))'
     lost: {en: Unpack the snapshot first., ko: 먼저 스냅샷을 풀어야 합니다., ja: 先にスナップショットを展開してください。}
   advice:
+  - when: file("/var/lib/restored/member/snap/db") == null && last_command.exists(c, c.line.contains("snapshot restore") && c.status == 0)
+    text:
+      en: Use `--data-dir /var/lib/restored`.
+      ko: "`--data-dir /var/lib/restored` 플래그를 쓰세요."
+      ja: "`--data-dir /var/lib/restored`を指定してください。"
   - when: <<manifest>> != was.manifest && !<<pointed>>
     text:
       en: "Change only line 92, to `path: /var/lib/restored`."
@@ -160,7 +168,7 @@ steps:
   text:
     en: The watch cache has heard nothing of the restore. `kubectl get` trusts a cache that has reached etcd's revision.
     ko: 워치 캐시는 복원 사실을 전혀 모릅니다. `kubectl get`은 캐시가 etcd의 리비전에 도달해 있으면 그 캐시를 믿습니다.
-    ja: Watchキャッシュには、復元のことは何も伝わっていません。`kubectl get`は、etcdのリビジョンに達しているキャッシュを信用します。
+    ja: Watchキャッシュには、復元のことは何も伝わっていません。`kubectl get`は、キャッシュがetcdのリビジョンに追いついていれば、最新とみなします。
   stage: *orders
   freeze: true
   remember:
@@ -181,7 +189,7 @@ steps:
     hints: &how
     - {en: "`kubectl get configmaps`", ko: "`kubectl get configmaps`", ja: "`kubectl get configmaps`"}
     solution: &list [kubectl get configmaps]
-    taps: &tap [{text: {en: List them, ko: 목록 조회, ja: 一覧を表示}, moves: *list}]
+    taps: &tap [{text: {en: List them, ko: 목록 조회, ja: リストを取得}, moves: *list}]
   - run: pkill kube-apiserver
     typed: true
     text:
@@ -211,6 +219,8 @@ steps:
 refused:
 # A copy of the file has no checksum.
 - {step: 1, goal: 1, moves: [cp /var/lib/etcd/member/snap/db backup.db]}
+- {step: 1, goal: 1, moves: [etcdctl snapshot save backup.bd]}
+- {step: 3, goal: 1, moves: [etcdutl snapshot restore backup.db]}
 - {step: 2, keep: 1, moves: *save}
 # `--data-dir` is a path inside the container.
 - step: 3

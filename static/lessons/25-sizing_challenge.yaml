@@ -52,9 +52,9 @@ steps:
   - text: {en: kube-apiserver has compacted the history, ko: kube-apiserver가 이력을 컴팩션함, ja: kube-apiserverが履歴をコンパクションした}
     cel: <<compacts>>
     now:
-      en: '{string(<<compacts>> ? "it has." : "wait for two intervals.")}'
-      ko: '{string(<<compacts>> ? "컴팩션했습니다." : "두 주기 동안 기다리세요.")}'
-      ja: '{string(<<compacts>> ? "完了しました。" : "2間隔分、待ってください。")}'
+      en: '{string(<<compacts>> ? "it has." : <<interval>>[size(<<interval>>) - 1] == "0" ? "compaction is off." : "wait for two intervals.")}'
+      ko: '{string(<<compacts>> ? "컴팩션했습니다." : <<interval>>[size(<<interval>>) - 1] == "0" ? "컴팩션이 꺼져 있습니다." : "두 주기 동안 기다리세요.")}'
+      ja: '{string(<<compacts>> ? "完了しました。" : <<interval>>[size(<<interval>>) - 1] == "0" ? "コンパクションは無効です。" : "2間隔分、待ってください。")}'
   keep:
   - text: {en: All 4 ConfigMaps exist, ko: 컨피그맵 4개가 모두 있음, ja: 4個のConfigMapがすべて存在する}
     cel: was.configmaps.all(k, key(k) != null)

@@ -10,6 +10,7 @@ question: {en: Do your Pods stop when etcd is down?, ko: etcd가 멈추면 파�
 expressions:
   pods: running_pods.filter(p, p.name.startsWith("web-")).map(p, p.name)
   holder: object("leases.coordination.k8s.io", "kube-system", "kube-controller-manager").spec.holderIdentity
+  lists: size(requests.filter(r, r.resource == "pods" && r.code == 200))
   starts: processes.filter(p, p.name == "kube-scheduler")[0].starts
   placed: file("/etc/kubernetes/manifests/etcd.yaml") != null
 world: {profile: kubeadm, leader_elect: true, members: 1, nodes: 1}
@@ -61,9 +62,9 @@ steps:
       ja: kubectlにはetcdが必要ですが、`crictl`はノードに直接問い合わせます。
   - enter: size(<<pods>>)
     text:
-      en: How many Pods of `web` does its last line name?
-      ko: 출력의 마지막 줄에 `web` 파드가 몇 개 나오나요?
-      ja: 出力の最後の行に、`web`のPodはいくつありますか。
+      en: The simulator names the other running Pods in the last line. How many belong to `web`?
+      ko: 시뮬레이터는 그 밖에 실행 중인 파드를 마지막 줄에 적습니다. 그중 `web` 파드는 몇 개인가요?
+      ja: シミュレーターは、ほかに動いているPodを最後の行に示します。`web`のPodはいくつありますか。
     hints:
     - {en: Count the names after `also running`., ko: "`also running` 뒤의 이름을 세어 보세요.", ja: "`also running`に続く名前を数えてください。"}
   keep:
@@ -164,6 +165,7 @@ steps:
     ko: etcd의 데이터는 멀쩡하므로 백업은 필요 없습니다.
     ja: etcdのデータは無事なので、バックアップは要りません。
   stage: *pods
+  remember: {lists: <<lists>>}
   freeze: true
   predict:
     question: {en: What happens to the Pods of `web`?, ko: "`web` 파드는 어떻게 될까요?", ja: "`web`のPodはどうなるでしょうか。"}
@@ -187,10 +189,10 @@ steps:
     taps: [{text: {en: Start it, ko: 시작하기, ja: 起動する}, moves: *start}]
   - wait: <<holder>> != was.holder
     text:
-      en: Wait until the controllers have their Lease again
-      ko: 컨트롤러가 리스를 되찾을 때까지 기다리세요
-      ja: コントローラーがLeaseを取り戻すまで待ってください
-  - goal: new_requests.exists(r, r.resource == "pods" && r.code == 200)
+      en: Wait until the API server and the controllers have reconnected
+      ko: API 서버와 컨트롤러가 다시 연결될 때까지 기다리세요
+      ja: APIサーバーとコントローラーが再接続するまで待ってください
+  - goal: <<lists>> > was.lists
     text: {en: "List the Pods, and look at their restarts", ko: 파드 목록을 조회해 재시작 횟수를 보세요, ja: Podの一覧を表示し、再起動の回数を見てください}
     hints:
     - {en: "`kubectl get pods`", ko: "`kubectl get pods`", ja: "`kubectl get pods`"}

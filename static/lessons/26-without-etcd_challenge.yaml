@@ -61,9 +61,9 @@ steps:
   - text: {en: "`cart` has 8 running Pods", ko: "`cart` 파드 8개가 실행 중임", ja: "`cart`のPodが8個動いている"}
     cel: size(<<cart>>) == 8 && object("deployments.apps", "default", "cart").spec.replicas == 8
     now:
-      en: '{string(leader == "" ? "not scaled while etcd is down." : string(size(<<cart>>)) + " running. Controllers can take a minute or two to resume.")}'
-      ko: '{string(leader == "" ? "etcd가 중지된 동안에는 늘릴 수 없습니다." : string(size(<<cart>>)) + "개가 실행 중입니다. 컨트롤러가 재개되기까지 1~2분 걸릴 수 있습니다.")}'
-      ja: '{string(leader == "" ? "etcdの停止中は増やせません。" : string(size(<<cart>>)) + "個が動いています。コントローラーの再開には1〜2分かかることがあります。")}'
+      en: '{string(leader == "" ? "not scaled while etcd is down." : size(<<cart>>) == 8 ? "they are running." : "kubectl and the controllers can take a minute or two to resume. Let a slow command finish.")}'
+      ko: '{string(leader == "" ? "etcd가 멈춘 동안에는 늘릴 수 없습니다." : size(<<cart>>) == 8 ? "실행 중입니다." : "kubectl과 컨트롤러가 회복하는 데 1~2분 걸릴 수 있습니다. 느린 명령도 끝날 때까지 기다리세요.")}'
+      ja: '{string(leader == "" ? "etcdの停止中は増やせません。" : size(<<cart>>) == 8 ? "動いています。" : "kubectlとコントローラーの復帰には1〜2分かかることがあります。遅いコマンドも、終わるまで待ってください。")}'
   keep:
   - text: {en: No Pod is interrupted, ko: 중단되는 파드가 없음, ja: どのPodも中断されない}
     cel: <<stopped>> == []
@@ -88,6 +88,11 @@ steps:
       en: The cause is still there. Find the exited container with `crictl ps -a`, and read its log.
       ko: 원인이 그대로 남아 있습니다. `crictl ps -a` 명령으로 종료된 컨테이너를 찾아 로그를 읽으세요.
       ja: 原因はまだ残っています。`crictl ps -a`で終了したコンテナを探し、そのログを読んでください。
+  - when: leader == "" && last_command.exists(c, c.line.contains("crictl logs") && c.output.contains("not found"))
+    text:
+      en: The kubelet keeps restarting etcd, each time with a new ID. List the containers again.
+      ko: kubelet이 etcd를 계속 재시작하고, 그때마다 ID가 바뀝니다. 컨테이너 목록을 다시 조회하세요.
+      ja: kubeletがetcdの再起動を繰り返し、そのたびにIDが変わります。コンテナの一覧をもう一度表示してください。
   hints:
   - en: "`crictl` works without kube-apiserver. It shows what has exited, and why. Its line `not modelled here:` names the running Pods of the Deployments."
     ko: "`crictl` 명령은 kube-apiserver 없이도 동작합니다. 무엇이 왜 종료되었는지 보여 주며, 실행 중인 디플로이먼트의 파드는 `not modelled here:` 줄에 나옵니다."
@@ -117,6 +122,7 @@ also:
 refused:
 # A restart does not correct the manifest.
 - {goal: 2, moves: [sudo systemctl restart kubelet]}
+- {goal: 2, moves: [crictl logs 0123456789abc]}
 # The copy has the same fault.
 - {goal: 2, moves: [cp /var/backups/etcd.yaml /etc/kubernetes/manifests/]}
 # The data was never the problem.

@@ -38,7 +38,7 @@ steps:
     en: Since last night's maintenance, monitoring has reported an unhealthy etcd endpoint. No user has noticed anything yet. Find out what is wrong, and fix it.
     ko: 어젯밤 유지 보수 작업 이후 모니터링에 비정상 etcd 엔드포인트가 보고되고 있습니다. 사용자는 아직 이상을 느끼지 못합니다. 원인을 찾아 해결하세요.
     ja: 昨夜のメンテナンス以降、監視が異常なetcdエンドポイントを報告しています。利用者はまだ何も気付いていません。原因を調べて、修復してください。
-  stage: {view: overview, tab: keys, key: /registry/configmaps/default/, field: data}
+  stage: {view: overview, tab: copies, key: /registry/configmaps/default/orders, field: data.count}
   remember:
     revision: revision
     id: 'membership.filter(m, m.name == "m<<member>>")[0].id'
@@ -124,6 +124,11 @@ steps:
       en: "`etcd-<<member>>.yaml` still starts a new cluster. Set `--initial-cluster-state=existing`, and empty the data directory."
       ko: "`etcd-<<member>>.yaml` 파일은 여전히 새 클러스터를 시작합니다. `--initial-cluster-state=existing` 플래그로 바꾸고 데이터 디렉터리를 비우세요."
       ja: "`etcd-<<member>>.yaml`は、新規のクラスターを起動する設定のままです。`--initial-cluster-state=existing`に変更し、データディレクトリを空にしてください。"
+  - when: last_command.exists(c, c.output.contains("in sync with leader"))
+    text:
+      en: The learner has not caught up yet. Wait until the picture shows its copy, and try again.
+      ko: learner가 아직 따라잡지 못했습니다. 그림에 사본이 나타날 때까지 기다렸다가 다시 시도하세요.
+      ja: learnerがまだ追いついていません。図にコピーが表示されるまで待ってから、もう一度試してください。
   hints:
   - en: |-
       Find the unhealthy endpoint and its member:
@@ -233,6 +238,8 @@ refused:
 - {goal: 3, moves: [*remove, *add]}
 # This clears the alert, but two members tolerate no failure.
 - {goal: 4, moves: [*stop, *remove]}
+# The learner has not started yet.
+- {goal: 3, moves: [*stop, *remove, *learner, *promote]}
 # A learner does not vote.
 - {goal: 4, moves: [*stop, *remove, *learner, *empty, *start]}
 # The wrong member.

@@ -57,7 +57,9 @@ fn the_election_shows_the_refusal_and_then_the_vote() {
         let read = scripted(&format!("sleep: {reading}s"));
         let write = Move::line(1, "kubectl patch configmap shop -p 'data: {color: blue}'", true);
         assert_eq!(player.play_step(0, &[read, fault("crash", behind), write]), Ok(true));
-        assert_eq!(player.play_step(1, &[fault("crash", "m1"), fault("restart", behind)]), Ok(true));
+        // The step is frozen, so however long the learner takes, one second passes after the crash.
+        let moves = [fault("crash", "m1"), scripted("sleep: 1s"), fault("restart", behind)];
+        assert_eq!(player.play_step(1, &moves), Ok(true));
         let refusal = format!("{other} refuses to vote for {behind}, which is behind it.");
         assert_eq!(election(&mut player), [refusal, format!("{behind} votes for {other}.")]);
     }
