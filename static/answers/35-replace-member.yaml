@@ -79,7 +79,8 @@ advice:
     4. `learner`が追いついたら、そのIDを指定して`etcdctl member promote`を実行します。
 
     新しいノードでは、`kubeadm join --control-plane`が手順3と4を行います。外部etcdのアドレスが変わった場合は、APIサーバーの`--etcd-servers`も更新してください。
-lesson: dead-member
+lesson: replace-member
+recaps: [dead-member]
 related: [quorum-lost, odd-number-of-members, cluster-id-mismatch]
 upstream:
 - {title: Runtime reconfiguration, url: "https://etcd.io/docs/v3.7/op-guide/runtime-configuration/"}
