@@ -18,7 +18,7 @@ pub type Advice = script::Advice<Expression>;
 /// Shown for a placeholder that has no value.
 pub const UNKNOWN: &str = "?";
 
-/// A parsed CEL expression that uses only the names of [`crate::goal::names`].
+/// A parsed CEL expression that uses only the names that a goal can read.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Expression(Program);
 
