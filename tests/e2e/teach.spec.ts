@@ -67,7 +67,7 @@ test("each bad file gets a row, and the others are graded", async ({ open }) => 
   await grade(app, { "two-keys.yaml": EXERCISE }, 7);
   await app.expectAbsent("[data-learner]");
   await addCopy(app, "id: two-keys");
-  await app.expectText(".notice", "format: must be");
+  await app.expectText(".notice", "line 1: format: is missing");
   await addCopy(app, EXERCISE);
   await app.expectVisible("[data-learner]");
 

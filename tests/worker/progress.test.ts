@@ -130,10 +130,8 @@ test("a progress file of version 0.3.0 still finishes its lessons", async () => 
     type: "import-progress",
     bytes: readFileSync("crates/app/lesson/tests/published/0.3.0/progress.json"),
   });
-  assert.deepEqual(tab.last("progress").lessons, [
-    { done: 4, steps: 4 },
-    { done: 2, steps: 4 },
-  ]);
+  // The second was half done, and has been rewritten since.
+  assert.deepEqual(tab.last("progress").lessons, [{ done: 4, steps: 4 }, null]);
 });
 
 test("an assignment's file has every exercise, and the first answer even if it was undone", async () => {

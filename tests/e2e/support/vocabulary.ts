@@ -55,7 +55,7 @@ export async function earlyTerms(app: App, id: string, step: number) {
   return unknown.flatMap(
     ({ term }) =>
       labels
-        .match(new RegExp(`.*\\b${term}(s|d|ed|ted)?\\b.*`, "i"))
+        .match(new RegExp(`.*(?<![\\w-])${term}(s|d|ed|ted)?\\b.*`, "i"))
         ?.slice(0, 1)
         .map((label) => `${term}: ${label}`) ?? [],
   );

@@ -6,8 +6,8 @@ use protocol::query::picture::Listing;
 use protocol::query::{ListingQuery, PictureQuery};
 use protocol::{Config, Fault, Profile};
 
-const ENCRYPTION: &str = "{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: \
-    [{resources: [secrets], providers: [{aescbc: {keys: [{name: key1, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]}]}";
+const ENCRYPTION: &str = "apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: \
+    [{resources: [secrets], providers: [{aescbc: {keys: [{name: key1, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]}]";
 
 fn list(page: &mut Page, at: Option<i64>) -> Listing {
     let prefix = "/registry/secrets/default/".into();
