@@ -2,7 +2,7 @@ track: storage
 question:
   en: What is etcd, and what does Kubernetes keep in it?
   ko: etcd는 무엇이고, 쿠버네티스는 여기에 무엇을 저장하나요?
-  ja: etcdとは何ですか。Kubernetesは何を保存していますか。
+  ja: etcdとは？Kubernetesは何を保存している？
 verdict:
   en: etcd is the database of a Kubernetes cluster.
   ko: etcd는 쿠버네티스 클러스터의 데이터베이스입니다.
@@ -12,16 +12,16 @@ reason:
   ko: 파드나 시크릿 같은 오브젝트마다 키라는 이름을 붙여 값 하나로 저장합니다.
   ja: PodやSecretなどのオブジェクトごとに、キーと呼ばれる名前を付けて1個の値として保存します。
 keywords:
-  en: introduction, basics, beginner, explained, purpose, role, used for, what does etcd do, distributed key-value store, where is cluster state saved, what data is stored, source of truth, k8s DB
-  ko: etcd란, 엣시디, 뭔가요, 뭐하는, 입문, 기초, 개념, 역할, 용도, 하는 일, 분산 키-값 저장소, 키 밸류, 클러스터 상태, 어떤 데이터, Kubernetes, k8s DB
-  ja: etcdって何, エトセディー, 入門, 基礎, 初心者, 概要, 役割, 用途, 分散キーバリューストア, KVS, クラスターの状態, どんなデータ, クバネティス, k8s DB
+  en: introduction, basics, beginner, explained, purpose, role, used for, what does etcd do, distributed key-value store, where is cluster state saved, what data is stored, source of truth, k8s DB, overview, why does Kubernetes need etcd, what is kept in etcd, are logs or images in etcd, is etcd a database, why etcd is important, what it holds, what is etcd for, brain of the cluster, cluster state and configuration, new to etcd, tutorial, where Kubernetes keeps its data, what does Kubernetes store in etcd, what goes into etcd, why do we need etcd, are container logs stored in etcd, role of etcd in the control plane
+  ko: etcd란, 엣시디, 뭔가요, 뭐하는, 입문, 기초, 개념, 역할, 용도, 하는 일, 분산 키-값 저장소, 키 밸류, 클러스터 상태, 어떤 데이터, Kubernetes, k8s DB, etcd 소개, 왜 필요한가, 무엇이 저장되나, 뭐예요, 무엇, 어디에 쓰이나, 상태 저장, etcd 필요한 이유
+  ja: etcdって何, エトセディー, 入門, 基礎, 初心者, 概要, 役割, 用途, 分散キーバリューストア, KVS, クラスターの状態, どんなデータ, クバネティス, k8s DB, etcdとは, なぜ必要, 何が保存される, 何者, 何に使う, 状態の保存先
 scenario:
   world: {members: 3, nodes: 0, controllers: false}
   steps:
   - note:
       en: Create a ConfigMap, an object that holds settings. kubectl sends it to the API server, the only Kubernetes component that uses etcd directly.
       ko: 설정을 담는 오브젝트인 컨피그맵을 만듭니다. kubectl은 이를 API 서버로 보냅니다. 쿠버네티스 컴포넌트 중 etcd에 직접 접근하는 것은 API 서버뿐입니다.
-      ja: 設定を入れるオブジェクトであるConfigMapを作ります。kubectlはこれをAPIサーバーに送ります。etcdを直接使うKubernetesのコンポーネントはAPIサーバーだけです。
+      ja: ConfigMap(設定を保持するオブジェクト)を作ります。kubectlはこれをAPIサーバーに送ります。etcdを直接使うKubernetesのコンポーネントはAPIサーバーだけです。
     moves:
     - kubectl create configmap hello --from-literal=color=blue
   - note:

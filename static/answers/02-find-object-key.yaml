@@ -2,7 +2,7 @@ track: storage
 question:
   en: How do I find my Kubernetes object in etcd?
   ko: etcd에서 쿠버네티스 오브젝트를 어떻게 찾나요?
-  ja: Kubernetesのオブジェクトをetcdで探すにはどうしますか。
+  ja: Kubernetesのオブジェクトをetcdで探すには？
 verdict:
   en: Most objects are stored under the key `/registry/RESOURCE/NAMESPACE/NAME`.
   ko: 대부분의 오브젝트는 `/registry/RESOURCE/NAMESPACE/NAME` 키에 저장됩니다.
@@ -10,11 +10,11 @@ verdict:
 reason:
   en: There are exceptions, so the surest way is to list the keys and search for the object's name.
   ko: 예외도 있으므로 키 목록에서 오브젝트 이름을 검색하는 방법이 가장 확실합니다.
-  ja: 例外もあるため、キーを一覧してオブジェクトの名前で検索するのが確実です。
+  ja: 例外もあるため、キーを一覧表示してオブジェクトの名前で検索するのが確実です。
 keywords:
-  en: list all keys, browse, view, look inside etcd, contents, key path, layout, structure, where is my pod stored, etcdctl ls, etcdctl get returns nothing, empty result, prefix, registry, minions
-  ko: 전체 키 목록, 키 조회, 데이터 확인, 내용 보기, 키 경로, 키 구조, 파드 Pod 저장 위치, etcdctl get 결과 없음, 아무것도 안 나옴, 프리픽스, 레지스트리, minions
-  ja: キー一覧, すべてのキー, 中身を見る, 覗く, データ確認, パス, キー構造, ポッド Pod 保存場所, etcdctl get 何も表示されない, 結果が空, レジストリ, minions
+  en: list all keys, browse, view, look inside etcd, contents, key path, layout, structure, where is my pod stored, etcdctl ls, etcdctl get returns nothing, empty result, prefix, registry, minions, dump, inspect, query etcd directly, read a pod from etcd, show stored data, which key, key naming, keys-only, where objects are saved, path of a Deployment or ConfigMap or Service, location, explore, see what is in etcd, get a Pod with etcdctl, what a key looks like, how keys are organized, hierarchy, folder, search keys
+  ko: 전체 키 목록, 키 조회, 데이터 확인, 내용 보기, 키 경로, 키 구조, 파드 Pod 저장 위치, etcdctl get 결과 없음, 아무것도 안 나옴, 프리픽스, 레지스트리, minions, 키 보기, 직접 들여다보기, 어디에 저장, 저장된 키 보고, 저장된 데이터 조회, etcd 안에 뭐가 있는지, 키 이름, 키 찾기
+  ja: キー一覧, すべてのキー, 中身を見る, 覗く, データ確認, パス, キー構造, ポッド Pod 保存場所, etcdctl get 何も表示されない, 結果が空, レジストリ, minions, どこに保存, キーを確認, 直接参照, どのキー, キーの名前, キーを探す, 中身を確認
 scenario:
   world: {members: 1, nodes: 0, controllers: false}
   steps:
@@ -81,7 +81,7 @@ advice:
 
     변경은 kubectl로만 하세요. `etcdctl put`, `etcdctl del` 명령은 쿠버네티스의 권한 확인, 검증, 감사 로그를 모두 건너뜁니다.
   ja: |
-    コントロールプレーンのノードで、[etcdの証明書を指定して](answer:etcdctl-certificates)etcdctlを実行します。大きなクラスターでは全件の一覧は負荷が高いため、`/registry/pods/default/`のような長いプレフィックスを使ってください。
+    コントロールプレーンのノードで、[etcdの証明書を指定して](answer:etcdctl-certificates)etcdctlを実行します。大きなクラスターでは全件の取得は負荷が高いため、`/registry/pods/default/`のような長いプレフィックスを使ってください。
 
     ノードのように名前空間を持たないオブジェクトでは、キーにもその部分がありません。`/registry/`にキーがまったくない場合は、APIサーバーの`--etcd-prefix`フラグを確認してください。
 

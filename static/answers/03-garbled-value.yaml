@@ -2,7 +2,7 @@ track: storage
 question:
   en: Why does etcdctl print garbled values?
   ko: etcdctl로 조회한 값은 왜 깨져 보이나요?
-  ja: etcdctlで取得した値が文字化けするのはなぜですか。
+  ja: etcdctlで取得した値が文字化けするのはなぜ？
 verdict:
   en: Kubernetes stores most objects in protobuf, a binary format, so this is normal.
   ko: 쿠버네티스는 대부분의 오브젝트를 바이너리 형식인 protobuf로 저장하므로 깨져 보이는 것이 정상입니다.
@@ -12,9 +12,9 @@ reason:
   ko: 문자열은 그대로 읽을 수 있지만, 그 사이의 바이트는 필드 번호나 길이처럼 텍스트가 아닌 데이터입니다.
   ja: 文字列はそのまま読めますが、その間のバイトはフィールド番号や長さなど、テキストではないデータです。
 keywords:
-  en: gibberish, garbage, unreadable, weird strange characters, symbols, looks corrupted, binary output, binary file matches, not JSON, human readable, decode, convert to YAML, encoding, storage format, Protocol Buffers, auger
-  ko: 글자 깨짐, 깨진 문자, 이상한 문자, 외계어, 읽을 수 없음, 이진 데이터, JSON 아님, 디코딩, YAML 변환, 인코딩, 저장 형식, 프로토버프, 프로토콜 버퍼, auger
-  ja: 文字化け, 読めない, 変な文字, 記号, 壊れて見える, JSONではない, デコード, YAMLに変換, エンコード, 保存形式, プロトコルバッファー, Protocol Buffers, auger
+  en: gibberish, garbage, unreadable, weird strange characters, symbols, looks corrupted, binary output, binary file matches, not JSON, human readable, decode, convert to YAML, encoding, storage format, Protocol Buffers, auger, junk, mojibake, question marks, stored as YAML or JSON, serialization, k8s magic prefix, cannot read the values, random bytes, non-printable, scrambled, messy, nonsense, funny characters, hex, pretty print a value, what format, how are CRDs stored, how custom resources are stored
+  ko: 글자 깨짐, 깨진 문자, 이상한 문자, 외계어, 읽을 수 없음, 이진 데이터, JSON 아님, 디코딩, YAML 변환, 인코딩, 저장 형식, 프로토버프, 프로토콜 버퍼, auger, 바이너리, 직렬화, 깨져서 나옴, 알아볼 수 없는 값, CRD 저장 형식, 커스텀 리소스 저장
+  ja: 文字化け, 読めない, 変な文字, 記号, 壊れて見える, JSONではない, デコード, YAMLに変換, エンコード, 保存形式, プロトコルバッファー, Protocol Buffers, auger, バイナリ, シリアライズ, 値が読めない, 意味不明な文字, CRDの保存形式, カスタムリソースの保存
 scenario:
   world: {members: 1, nodes: 0, controllers: false}
   steps:

@@ -2,7 +2,7 @@ track: storage
 question:
   en: What happens between kubectl apply and a running Pod?
   ko: kubectl apply 후 파드가 실행되기까지 무슨 일이 일어나나요?
-  ja: kubectl applyからPodの起動までに何が起きますか。
+  ja: kubectl applyからPodの起動までに何が起きる？
 verdict:
   en: The API server checks your object and stores it in etcd, and then other components react, one after another.
   ko: API 서버가 오브젝트를 검사해 etcd에 저장하면 다른 컴포넌트가 차례로 반응합니다.
@@ -12,9 +12,9 @@ reason:
   ko: 모두 API 서버에서 변경 알림을 받고 결과도 API 서버에 쓰므로, 클러스터의 데이터베이스인 etcd와 통신하는 것은 API 서버뿐입니다.
   ja: どれもAPIサーバーから変更の通知を受け、結果もAPIサーバーに書くため、クラスターのデータベースであるetcdと通信するのはAPIサーバーだけです。
 keywords:
-  en: who talks to etcd, which component connects, does the kubelet or scheduler access etcd directly, pod creation flow, create a deployment, sequence, step by step, under the hood, behind the scenes, control plane architecture, kube-apiserver, controller manager
-  ko: Pod 생성 과정, Deployment 배포 흐름, 순서, 내부 동작 원리, 누가 etcd에 직접 접근, 통신, 큐블릿, scheduler, 컨트롤러 매니저, 컨트롤 플레인 구조, 아키텍처
-  ja: ポッド 作成の流れ, デプロイ, 順序, 仕組み, 裏側, 内部動作, 誰がetcdに直接アクセス, 通信, scheduler, コントローラーマネージャー, コントロールプレーン, アーキテクチャ
+  en: who talks to etcd, which component connects, does the kubelet or scheduler access etcd directly, pod creation flow, create a deployment, sequence, step by step, under the hood, behind the scenes, control plane architecture, kube-apiserver, controller manager, what happens when I run kubectl apply, request lifecycle, journey, end to end, internals, how a pod gets scheduled and started, admission, what happens after I submit a manifest, path of a write, from YAML to container, who writes to etcd, how components communicate, how a Deployment becomes Pods, does the scheduler or kubelet read from etcd, is the API server the only client of etcd
+  ko: Pod 생성 과정, Deployment 배포 흐름, 순서, 내부 동작 원리, 누가 etcd에 직접 접근, 통신, 큐블릿, scheduler, 컨트롤러 매니저, 컨트롤 플레인 구조, 아키텍처, apply 하면 일어나는 일, 파드가 뜨는 과정
+  ja: ポッド 作成の流れ, デプロイ, 順序, 仕組み, 裏側, 内部動作, 誰がetcdに直接アクセス, 通信, scheduler, コントローラーマネージャー, コントロールプレーン, アーキテクチャ, applyすると何が起きる, Podができるまで
 scenario:
   world: {members: 1, nodes: 1}
   files:

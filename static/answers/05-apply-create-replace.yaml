@@ -2,7 +2,7 @@ track: storage
 question:
   en: How does kubectl apply differ from create and replace?
   ko: kubectl apply는 create, replace와 어떻게 다른가요?
-  ja: kubectl applyはcreateやreplaceとどう違いますか。
+  ja: kubectl applyはcreateやreplaceとどう違う？
 verdict:
   en: "`create` only makes a new object, `replace` overwrites an existing one, and `apply` creates it or merges your file into it."
   ko: "`create` 명령은 새로 만들기만 하고, `replace` 명령은 기존 오브젝트를 덮어쓰며, `apply` 명령은 없으면 만들고 있으면 파일 내용을 병합합니다."
@@ -12,9 +12,9 @@ reason:
   ko: 그래서 다른 사람이 추가한 필드는 `apply` 후에는 남지만 `replace` 후에는 사라집니다.
   ja: そのため、ほかの人が追加したフィールドは`apply`では残り、`replace`では消えます。
 keywords:
-  en: apply vs create vs replace, difference, which should I use, declarative, imperative, three-way merge, patch, update, overwrite, already exists, label disappeared, last-applied-configuration, save-config
-  ko: 차이, 차이점, 비교, 어플라이, 적용, 생성, 교체, 선언형, 명령형, 3-way 머지, 패치, 덮어쓰기, 이미 존재, 레이블 라벨 사라짐
-  ja: 違い, 比較, 使い分け, アプライ, 適用, 置換, 置き換え, 宣言的, 命令的, 3方向マージ, パッチ, すでに存在する, ラベルが消えた
+  en: apply vs create vs replace, difference, which should I use, declarative, imperative, three-way merge, patch, update, overwrite, already exists, label disappeared, last-applied-configuration, save-config, kubectl create or apply, when to use apply, kubectl edit, idempotent, apply or replace, apply twice, how apply merges, apply removed a field, client-side apply
+  ko: 차이, 차이점, 비교, 어플라이, 적용, 생성, 교체, 선언형, 명령형, 3-way 머지, 패치, 덮어쓰기, 이미 존재, 레이블 라벨 사라짐, 언제 쓰나
+  ja: 違い, 比較, 使い分け, アプライ, 適用, 置換, 置き換え, 宣言的, 命令的, 3方向マージ, パッチ, すでに存在する, ラベルが消えた, どちらを使う
 errors:
 - Error from server (AlreadyExists)
 - is missing the kubectl.kubernetes.io/last-applied-configuration annotation

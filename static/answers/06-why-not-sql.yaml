@@ -2,7 +2,7 @@ track: storage
 question:
   en: Why does Kubernetes use etcd and not SQL? Can I swap it?
   ko: 쿠버네티스는 왜 SQL 대신 etcd를 쓰나요? 바꿀 수 있나요?
-  ja: KubernetesはなぜSQLではなくetcdを使うのですか。置き換えられますか。
+  ja: KubernetesはなぜSQLではなくetcdを使う？置き換えられる？
 verdict:
   en: Kubernetes needs an ordered stream of changes and automatic failover more than it needs queries, and etcd has both built in.
   ko: 쿠버네티스에는 복잡한 쿼리보다 순서가 보장된 변경 알림과 자동 장애 조치가 중요한데, etcd는 둘 다 기본으로 제공합니다.
@@ -12,9 +12,9 @@ reason:
   ko: SQL 데이터베이스도 쓸 수 있지만, Kine처럼 etcd를 흉내 내는 어댑터를 거쳐야 합니다.
   ja: SQLデータベースも使えますが、Kineのようにetcdとして振る舞うアダプターが必要です。
 keywords:
-  en: alternative, replace etcd, instead of etcd, other database, relational, RDBMS, Postgres, PostgreSQL, MySQL, MariaDB, SQLite, Redis, Consul, ZooKeeper, K3s, storage backend, datastore, why was etcd chosen
-  ko: etcd 대체, 대안, 대신, 다른 DB, 관계형 데이터베이스, RDB, 포스트그레스, Postgres, MySQL, 레디스, Redis, 주키퍼, K3s, 스토리지 백엔드, 사용하는 이유
-  ja: etcd 代替, 代わり, 以外, 別のDB, リレーショナルデータベース, RDB, ポスグレ, Postgres, MySQL, Redis, K3s, ストレージバックエンド, データストア, 採用理由
+  en: alternative, replace etcd, instead of etcd, other database, relational, RDBMS, Postgres, PostgreSQL, MySQL, MariaDB, SQLite, Redis, Consul, ZooKeeper, K3s, storage backend, datastore, why was etcd chosen, Kubernetes without etcd, etcd vs Redis, MongoDB, DynamoDB, Kine, why not a normal database, run Kubernetes on MySQL, switch database, pluggable backend, NoSQL, Cassandra
+  ko: etcd 대체, 대안, 대신, 다른 DB, 관계형 데이터베이스, RDB, 포스트그레스, Postgres, MySQL, 레디스, Redis, 주키퍼, K3s, 스토리지 백엔드, 사용하는 이유, 왜 etcd를 쓰나
+  ja: etcd 代替, 代わり, 以外, 別のDB, リレーショナルデータベース, RDB, ポスグレ, Postgres, MySQL, Redis, K3s, ストレージバックエンド, データストア, 採用理由, なぜetcdを使う
 scenario:
   world: {members: 1, kube: false}
   steps:

@@ -2,7 +2,7 @@ track: storage
 question:
   en: How large can an object be? Why does apply fail at 262144 bytes?
   ko: 오브젝트의 최대 크기는 얼마이고, apply는 왜 262144바이트에서 실패하나요?
-  ja: オブジェクトの最大サイズはいくつですか。applyはなぜ262144バイトで失敗しますか。
+  ja: オブジェクトの最大サイズは？applyが262144バイトで失敗するのはなぜ？
 verdict:
   en: An object can be about 1.5 MiB by default, and the data in a ConfigMap or Secret 1 MiB.
   ko: 오브젝트는 기본 설정에서 약 1.5 MiB까지, 컨피그맵과 시크릿의 데이터는 1 MiB까지 저장할 수 있습니다.
@@ -12,9 +12,9 @@ reason:
   ko: "`kubectl apply` 명령이 더 일찍 실패하는 것은 매니페스트를 어노테이션에 복사하는데, 어노테이션의 한도가 256 KiB(262144바이트)이기 때문입니다."
   ja: "`kubectl apply`がそれより小さくても失敗するのは、上限が256 KiB(262144バイト)のアノテーションにマニフェストをコピーするためです。"
 keywords:
-  en: maximum size limit, max value size, too big, too large, annotation too long, ConfigMap 1MB, 1.5MB, 256KB, large CRD install fails, Argo CD sync, Helm release, Grafana dashboard, 413, last-applied-configuration, max-request-bytes
-  ko: 크기 제한, 용량 제한, 최대 사이즈, 너무 큼, 너무 김, annotation 애너테이션, ConfigMap Secret 1MB, 256KB, 큰 CRD 설치 실패, Argo CD, 헬름 Helm, 413
-  ja: サイズ制限, サイズ上限, 最大容量, 大きすぎる, 長すぎる, annotation, コンフィグマップ シークレット 1MB, 256KB, 大きなCRD インストール失敗, Argo CD, Helm, 413
+  en: maximum size limit, max value size, too big, too large, annotation too long, ConfigMap 1MB, 1.5MB, 256KB, large CRD install fails, Argo CD sync, Helm release, Grafana dashboard, 413, last-applied-configuration, max-request-bytes, how big can a ConfigMap or Secret be, exceeds 1MiB, request size, payload, large file, message larger than max, largest object, largest value, how much data fits in a ConfigMap, manifest too big, megabyte, byte limit, raise the size limit, how big can a custom resource or CR get, large status
+  ko: 크기 제한, 용량 제한, 최대 사이즈, 너무 큼, 너무 김, annotation 애너테이션, ConfigMap Secret 1MB, 256KB, 큰 CRD 설치 실패, Argo CD, 헬름 Helm, 413, 큰 파일, 크기 초과
+  ja: サイズ制限, サイズ上限, 最大容量, 大きすぎる, 長すぎる, annotation, コンフィグマップ シークレット 1MB, 256KB, 大きなCRD インストール失敗, Argo CD, Helm, 413, 大きなファイル, サイズ超過
 errors:
 - "metadata.annotations: Too long"
 - "Too long: may not be more than 1048576 bytes"

@@ -2,7 +2,7 @@ track: storage
 question:
   en: Why do Events vanish after an hour, and can they fill etcd?
   ko: 이벤트(Event)는 왜 한 시간 뒤에 사라지나요? etcd를 가득 채울 수도 있나요?
-  ja: Eventはなぜ1時間で消えるのですか。etcdを圧迫することはありますか。
+  ja: Eventはなぜ1時間で消える？etcdを圧迫することはある？
 verdict:
   en: By default, etcd, the cluster's database, deletes an Event about an hour after its last update.
   ko: 기본 설정에서는 마지막 갱신 후 약 한 시간이 지나면 클러스터의 데이터베이스인 etcd가 이벤트를 삭제합니다.
@@ -12,16 +12,16 @@ reason:
   ko: 계속 쌓이는 것을 막기 위해서지만, 이벤트가 폭증하면 etcd가 가득 찰 수 있어 큰 클러스터는 이벤트 전용 etcd를 둡니다.
   ja: たまり続けるのを防ぐためですが、大量に発生すればetcdは一杯になるため、大規模なクラスターではEvent専用のetcdを用意します。
 keywords:
-  en: events disappear, missing, gone, old events, kubectl get events empty, describe shows Events none, retention, keep longer, history, TTL, time to live, event-ttl, too many events, event storm, separate dedicated etcd, split, etcd-servers-overrides
-  ko: 이벤트 사라짐, 없어짐, 안 보임, 지난 이벤트, events 1시간, 보관 기간, 보존 기간, 만료, TTL, event-ttl, 이벤트 너무 많음, etcd 분리, 별도 etcd, etcd-servers-overrides
-  ja: イベント 消える, 表示されない, 過去のイベント, events, 保持期間, 保存期間, 有効期限, TTL, event-ttl, イベントが多すぎる, 肥大化, etcd 分離, 別のetcd, etcd-servers-overrides
+  en: events disappear, missing, gone, old events, kubectl get events empty, describe shows Events none, retention, keep longer, history, TTL, time to live, event-ttl, too many events, event storm, separate dedicated etcd, split, etcd-servers-overrides, how long are events kept, events deleted, events from yesterday, expire, events fill etcd, where did my events go, events vanished, no events, events only last 60 minutes, persist or export events, event spam
+  ko: 이벤트 사라짐, 없어짐, 안 보임, 지난 이벤트, events 1시간, 보관 기간, 보존 기간, 만료, TTL, event-ttl, 이벤트 너무 많음, etcd 분리, 별도 etcd, etcd-servers-overrides, 이벤트 보존
+  ja: イベント 消える, 表示されない, 過去のイベント, events, 保持期間, 保存期間, 有効期限, TTL, event-ttl, イベントが多すぎる, 肥大化, etcd 分離, 別のetcd, etcd-servers-overrides, イベントが残らない
 scenario:
   world: {members: 1, nodes: 0, apiserver_flags: --event-ttl=20s}
   steps:
   - note:
       en: Here the hour is shortened with `--event-ttl=20s`. The cluster has no nodes, so a new Pod causes Events. Each one's key in etcd has a *lease*, a timer that deletes the key when it expires.
-      ko: 여기서는 `--event-ttl=20s` 플래그로 한 시간을 20초로 줄였습니다. 노드가 없는 클러스터라서 파드를 만들면 이벤트가 생깁니다. 그 키에는 만료되면 키를 지우는 타이머인 *etcd 리스*가 붙습니다.
-      ja: ここでは`--event-ttl=20s`で1時間を20秒に縮めています。ノードがないため、Podを作るとEventが発生します。そのキーには、期限が来るとキーを削除するタイマーである*etcdリース*が付きます。
+      ko: 여기서는 `--event-ttl=20s` 플래그로 한 시간을 20초로 줄였습니다. 노드가 없는 클러스터라서 파드를 만들면 이벤트가 생깁니다. 그 키에는 *etcd 리스*(만료되면 키를 지우는 타이머)가 붙습니다.
+      ja: ここでは`--event-ttl=20s`で1時間を20秒に縮めています。ノードがないため、Podを作るとEventが発生します。そのキーには、*etcdリース*(期限が来るとキーを削除するタイマー)が付きます。
     moves:
     - kubectl run web --image=nginx
     - {sleep: 2s}
@@ -87,8 +87,7 @@ advice:
     ```
 
     複数のアドレスはセミコロンで区切ります。APIサーバーは両方のクラスターに同じ証明書のフラグを使います。既存のEventは移行されないため、kubectlから見えなくなります。
-lesson: deletion
-recaps: [sizing]
+lesson: sizing
 related: [database-space-exceeded, find-object-key]
 upstream:
 - {title: kube-apiserver, url: "https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/"}

@@ -2,19 +2,19 @@ track: storage
 question:
   en: Why is my namespace stuck in Terminating?
   ko: 네임스페이스가 왜 Terminating 상태에서 멈춰 있나요?
-  ja: 名前空間がTerminatingのまま消えないのはなぜですか。
+  ja: 名前空間がTerminatingのまま消えないのはなぜ？
 verdict:
   en: A namespace is removed only when Kubernetes has confirmed that it is empty.
   ko: 네임스페이스는 안이 비었다는 것이 확인되어야 삭제됩니다.
   ja: 名前空間は、中が空だと確認できるまで削除されません。
 reason:
   en: Usually an object in it still has a finalizer, a marker that delays deletion until a controller has cleaned up, or an unavailable API prevents the check.
-  ko: 대개 컨트롤러가 정리를 마칠 때까지 삭제를 미루는 표시인 파이널라이저가 오브젝트에 남아 있거나, 응답하지 않는 API 때문에 확인을 못 하는 경우입니다.
-  ja: 多くの場合、コントローラーの後始末が済むまで削除を止める印であるファイナライザーがオブジェクトに残っているか、応答しないAPIがあって確認できないことが原因です。
+  ko: 대개 파이널라이저(컨트롤러가 정리를 마칠 때까지 삭제를 미루는 표시)가 오브젝트에 남아 있거나, 응답하지 않는 API 때문에 확인을 못 하는 경우입니다.
+  ja: 多くの場合、オブジェクトにファイナライザー(コントローラーの後処理が済むまで削除を止める印)が残っているか、応答しないAPIがあって確認できないことが原因です。
 keywords:
-  en: cannot delete namespace, won't delete, will not go away, kubectl delete ns hangs forever, force delete, remove finalizers, deletionTimestamp, stuck deleting, NamespaceFinalizersRemaining, NamespaceContentRemaining, APIService
-  ko: namespace ns 삭제 안 됨, 안 지워짐, 삭제 멈춤, 무한 대기, 터미네이팅, 종료 중, 강제 삭제, finalizer 제거, 파이널라이저, deletionTimestamp
-  ja: ネームスペース namespace ns 削除できない, 消せない, 削除が終わらない, 止まる, 終了中, 強制削除, finalizer 外す, ファイナライザ, deletionTimestamp
+  en: cannot delete namespace, won't delete, will not go away, kubectl delete ns hangs forever, force delete, remove finalizers, deletionTimestamp, stuck deleting, NamespaceFinalizersRemaining, NamespaceContentRemaining, APIService, delete never finishes, namespace still there, pod or PVC stuck terminating, finalizer blocks deletion, cannot remove a finalizer, deleting for hours, deletion pending or frozen, cannot get rid of a namespace, resource not being deleted, object still exists after delete, lingering, hung, zombie, patch finalizers
+  ko: namespace ns 삭제 안 됨, 안 지워짐, 삭제 멈춤, 무한 대기, 터미네이팅, 종료 중, 강제 삭제, finalizer 제거, 파이널라이저, deletionTimestamp, 삭제가 끝나지 않음, 지워지지 않음, 계속 남아 있음
+  ja: ネームスペース namespace ns 削除できない, 消せない, 削除が終わらない, 止まる, 終了中, 強制削除, finalizer 外す, ファイナライザ, deletionTimestamp, 消えない, 残ったまま, 削除中のまま
 errors:
 - unable to create new content in namespace
 - because it is being terminated
@@ -76,8 +76,8 @@ advice:
     `kubectl describe ns NAME`のConditionsを読んでください。
 
     1. Discovery failedとあれば、`kubectl get apiservices`で応答しないAPIを探し、そのサーバーを復旧します。よくあるのはmetrics-serverです。
-    2. オブジェクトが残っていれば、メッセージにある種類を指定して一覧します。`kubectl get all`には大半の種類が出ません。担当のコントローラーを修復するか再インストールして、後始末を終わらせます。
-    3. 最後の手段として、`kubectl get -o yaml`でオブジェクトをバックアップしてから、上のようにファイナライザーを外します。後始末なしで完全に削除されるため、クラウドのディスクやロードバランサーが残ることがあります。
+    2. オブジェクトが残っていれば、メッセージにある種類を指定してリストを取得します。`kubectl get all`には大半の種類が出ません。担当のコントローラーを修復するか再インストールして、後処理を終わらせます。
+    3. 最後の手段として、`kubectl get -o yaml`でオブジェクトをバックアップしてから、上のようにファイナライザーを外します。後処理なしで完全に削除されるため、クラウドのディスクやロードバランサーが残ることがあります。
 
     名前空間自体の`spec.finalizers`は空にしないでください。オブジェクトがetcdに残り、同じ名前の名前空間を作ると再び現れます。
 lesson: deletion

@@ -2,7 +2,7 @@ track: versions
 question:
   en: Why can't I remove an old version from a CRD?
   ko: CRD에서 이전 버전을 왜 제거할 수 없나요?
-  ja: CRDから古いバージョンを削除できないのはなぜですか。
+  ja: CRDから古いバージョンを削除できないのはなぜ？
 verdict:
   en: Objects may still be stored in that version, and would become unreadable without it.
   ko: 그 버전으로 저장된 오브젝트가 남아 있을 수 있고, 버전을 없애면 이를 읽을 수 없게 되기 때문입니다.
@@ -12,9 +12,9 @@ reason:
   ko: CustomResourceDefinition(CRD)의 스토리지 버전을 바꿔도 이후의 쓰기에만 적용되므로, 모든 오브젝트를 다시 쓴 뒤 `status.storedVersions`에서 이전 버전을 빼야 합니다.
   ja: CustomResourceDefinition(CRD)のストレージバージョンを変えても以後の書き込みにしか効かないため、全オブジェクトを書き直してから`status.storedVersions`の古いバージョンを外します。
 keywords:
-  en: drop, delete, deprecated API version, v1alpha1, v1beta1, CRD upgrade fails, operator upgrade, Helm upgrade, custom resource, storage version migration, migrate, storedVersions invalid value, must appear in spec.versions
-  ko: CRD 버전 삭제, 구버전, 옛 버전, v1alpha1, v1beta1, 업그레이드 실패, 오퍼레이터, 커스텀 리소스, 사용자 정의 리소스, 저장 버전, 마이그레이션, storedVersions
-  ja: 旧バージョン, 消せない, 廃止, 非推奨, v1alpha1, v1beta1, アップグレード失敗, オペレーター, カスタムリソース, 保存バージョン, 移行, マイグレーション, storedVersions
+  en: drop, delete, deprecated API version, v1alpha1, v1beta1, CRD upgrade fails, operator upgrade, Helm upgrade, custom resource, storage version migration, migrate, storedVersions invalid value, must appear in spec.versions, get rid of an old CRD version, retire, served, conversion webhook, CRD version still stored, cannot update CRD, bump CRD version, v1alpha1 to v1
+  ko: CRD 버전 삭제, 구버전, 옛 버전, v1alpha1, v1beta1, 업그레이드 실패, 오퍼레이터, 커스텀 리소스, 사용자 정의 리소스, 저장 버전, 마이그레이션, storedVersions, CRD 버전 올리기
+  ja: 旧バージョン, 消せない, 廃止, 非推奨, v1alpha1, v1beta1, アップグレード失敗, オペレーター, カスタムリソース, 保存バージョン, 移行, マイグレーション, storedVersions, CRDのバージョンアップ
 errors:
 - was previously a storage version, and must remain in spec.versions
 - "is invalid: status.storedVersions"
@@ -113,7 +113,7 @@ advice:
       resource: {group: example.com, resource: toys}
     ```
 
-    API 서버는 오브젝트를 확인하지 않고 이 목록을 믿습니다. 빠뜨린 오브젝트를 읽으면 `request to convert CR from an invalid group/version` 오류가 납니다. 이때는 버전을 되살린 뒤 다시 쓰세요.
+    API 서버는 오브젝트를 확인하지 않고 이 목록만 보고 판단합니다. 빠뜨린 오브젝트를 읽으면 `request to convert CR from an invalid group/version` 오류가 납니다. 이때는 버전을 되살린 뒤 다시 쓰세요.
 
     오류를 피하려고 CRD를 삭제해서는 안 됩니다. 그 CRD의 오브젝트가 모두 삭제됩니다.
   ja: |
@@ -123,7 +123,7 @@ advice:
     2. 失敗するものがなくなるまで、上のようにオブジェクトを書き直します。`kubectl apply`で管理している場合は、`replace`すると次の`apply`が失敗するため、代わりに`kubectl patch -f - --type=merge -p '{}'`にパイプします。
     3. `storedVersions`にパッチを当て、古いバージョンを削除します。
 
-    Kubernetes 1.37以降は、次のオブジェクトを適用すると、書き直しと`storedVersions`の更新が自動で行われます。1.37は失敗した後もリストを縮めるため、条件`Succeeded`が真の場合にだけバージョンを削除してください。
+    Kubernetes 1.37以降は、次のオブジェクトを適用すると、書き直しと`storedVersions`の更新が自動で行われます。1.37は失敗した後もリストを縮めるため、コンディション`Succeeded`が真の場合にだけバージョンを削除してください。
 
     ```
     apiVersion: storagemigration.k8s.io/v1
@@ -134,7 +134,7 @@ advice:
       resource: {group: example.com, resource: toys}
     ```
 
-    APIサーバーはオブジェクトを調べず、このリストを信用します。書き直しから漏れたものを読むと`request to convert CR from an invalid group/version`で失敗します。その場合は古いバージョンを再び追加して書き直してください。
+    APIサーバーはオブジェクトを調べず、このリストだけで判断します。書き直しから漏れたものを読むと`request to convert CR from an invalid group/version`で失敗します。その場合は古いバージョンを再び追加して書き直してください。
 
     エラーを避けるためにCRDを削除してはいけません。そのCRDのオブジェクトがすべて削除されます。
 lesson: storage-versions

@@ -2,7 +2,7 @@ track: versions
 question:
   en: What is resourceVersion?
   ko: resourceVersion은 무엇인가요?
-  ja: resourceVersionとは何ですか。
+  ja: resourceVersionとは？
 verdict:
   en: It is the etcd revision at which the object was last written.
   ko: 오브젝트가 마지막으로 저장된 시점의 etcd 리비전입니다.
@@ -12,8 +12,8 @@ reason:
   ko: 클러스터의 데이터베이스인 etcd는 모든 오브젝트의 쓰기에 리비전이라는 카운터 하나로 번호를 매기므로, 각 오브젝트의 `resourceVersion` 값은 건너뛰며 증가합니다.
   ja: クラスターのデータベースであるetcdは、全オブジェクトへの書き込みにリビジョンという共通のカウンターで番号を付けるため、個々の`resourceVersion`は飛び飛びに増えます。
 keywords:
-  en: resource version, metadata.resourceVersion, RV, meaning, where does the number come from, jumps, skips, keeps changing, opaque string, compare, sort, exported yaml
-  ko: 리소스 버전, 리소스버전, resource version, 의미, 뜻, 숫자, 건너뜀, 계속 바뀜, 증가, 대소 비교, YAML 내보내기
+  en: resource version, metadata.resourceVersion, RV, meaning, where does the number come from, jumps, skips, keeps changing, opaque string, compare, sort, exported yaml, what is resourceVersion for, compare resourceVersions, increment, is it a timestamp, resourceVersion field, why is the number so high, not sequential, who sets resourceVersion
+  ko: 리소스 버전, 리소스버전, resource version, 의미, 뜻, 숫자, 건너뜀, 계속 바뀜, 증가, 대소 비교, YAML 내보내기, 리소스버전이 올라감, 리소스버전이 갑자기 뜀
   ja: リソースバージョン, resource version, 意味, 数字, 番号が飛ぶ, 勝手に変わる, 増える, 大小比較, YAML エクスポート
 errors:
 - resourceVersion should not be set on objects to be created

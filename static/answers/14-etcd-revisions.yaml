@@ -2,7 +2,7 @@ track: versions
 question:
   en: How do revision, mod_revision and version differ in etcd?
   ko: etcd의 revision, mod_revision, version은 어떻게 다른가요?
-  ja: etcdのrevision、mod_revision、versionはどう違いますか。
+  ja: etcdのrevision、mod_revision、versionの違いは？
 verdict:
   en: "`revision` counts the writes to the whole database, and `version` the writes to one key."
   ko: "`revision` 값은 데이터베이스 전체의 쓰기를, `version` 값은 키 하나의 쓰기를 셉니다."
@@ -12,9 +12,9 @@ reason:
   ko: "`create_revision` 값은 키가 생성된 리비전이고, `mod_revision` 값은 키를 마지막으로 쓴 리비전입니다."
   ja: "`create_revision`はキーが作成されたリビジョン、`mod_revision`は最後に書き込まれたリビジョンです。"
 keywords:
-  en: ModRevision, CreateRevision, header revision, vs, difference, MVCC, global counter, logical clock, key history, read an old or previous value, --rev
-  ko: 리비전, 버전, 차이, ModRevision, CreateRevision, MVCC, 전역 카운터, 키 변경 이력, 히스토리, 이전 값, 과거 값 조회
-  ja: リビジョン, バージョン, 違い, ModRevision, CreateRevision, MVCC, カウンター, キーの変更履歴, 以前の値, 過去の値を読む
+  en: ModRevision, CreateRevision, header revision, vs, difference, MVCC, global counter, logical clock, key history, read an old or previous value, --rev, what is a revision, revision number, revision compacted, earlier versions of a key, time travel, compacted revision, rev, revision keeps increasing, version of a key, does etcd keep old values, multi-version, mod revision, how etcd keeps history
+  ko: 리비전, 버전, 차이, ModRevision, CreateRevision, MVCC, 전역 카운터, 키 변경 이력, 히스토리, 이전 값, 과거 값 조회, 리비전이란
+  ja: リビジョン, バージョン, 違い, ModRevision, CreateRevision, MVCC, カウンター, キーの変更履歴, 以前の値, 過去の値を読む, リビジョンとは
 errors:
 - "mvcc: required revision has been compacted"
 - "mvcc: required revision is a future revision"
@@ -54,7 +54,7 @@ advice:
 
     읽은 뒤의 변경을 받으려면 응답의 `revision` 값에 1을 더한 지점부터 워치하세요.
 
-    이력은 백업이 아닙니다. *컴팩션*은 덮어써진 값을 버리며, 쿠버네티스는 기본적으로 5분마다 이를 요청합니다. 컴팩션된 리비전 미만을 읽으면 ‘has been compacted’, 현재보다 큰 리비전을 읽으면 ‘future revision’ 오류가 납니다. `--rev` 없이 다시 읽고 그 지점부터 이어 가세요.
+    이력은 백업이 아닙니다. *컴팩션*은 덮어쓴 이전 값을 버리며, 쿠버네티스는 기본적으로 5분마다 이를 요청합니다. 컴팩션된 리비전 미만을 읽으면 ‘has been compacted’, 현재보다 큰 리비전을 읽으면 ‘future revision’ 오류가 납니다. `--rev` 없이 다시 읽고 그 지점부터 이어 가세요.
   ja: |
     キーが変更されたかどうかは、`mod_revision`を比較して調べます。Kubernetesもこの値を[`resourceVersion`](answer:resource-version)として使います。`version`は、キーを削除して作り直すと1に戻るため適しません。同じトランザクションで書き込んだキーは、すべて同じリビジョンです。
 

@@ -2,7 +2,7 @@ track: versions
 question:
   en: What does “the object has been modified” mean?
   ko: ‘the object has been modified’ 오류는 무슨 뜻인가요?
-  ja: 「the object has been modified」とはどういう意味ですか。
+  ja: 「the object has been modified」の意味は？
 verdict:
   en: The object has changed since your copy was read, so read it again and repeat your change.
   ko: 사본을 읽은 뒤에 오브젝트가 바뀌었다는 뜻이므로, 다시 읽어서 수정하면 됩니다.
@@ -10,11 +10,11 @@ verdict:
 reason:
   en: The API server rejected your write with 409 Conflict and stored nothing, because it could have undone the other change.
   ko: 그대로 쓰면 다른 변경을 되돌릴 수 있어서 API 서버가 아무것도 저장하지 않고 409 Conflict로 거부한 것입니다.
-  ja: そのまま書き込むと他の変更を取り消すおそれがあるため、APIサーバーは何も保存せず、409 Conflictで拒否しました。
+  ja: そのまま書き込むとほかの変更を取り消すおそれがあるため、APIサーバーは何も保存せず、409 Conflictで拒否しました。
 keywords:
-  en: 409 conflict, optimistic concurrency, optimistic locking, update fails, two writers at the same time, concurrent edit, race, lost update, overwrite, retry, operator status update, reconciler error
-  ko: 409 충돌, conflict, 낙관적 동시성 제어, 낙관적 락, 잠금, 동시 수정, 동시에 업데이트, 업데이트 실패, 덮어쓰기, 재시도, 오퍼레이터 에러
-  ja: 409 競合, コンフリクト, 衝突, 楽観的並行性制御, 楽観ロック, 排他制御, 同時更新, 同時に編集, 更新 失敗, 上書き, リトライ, オペレーター エラー
+  en: 409 conflict, optimistic concurrency, optimistic locking, update fails, two writers at the same time, concurrent edit, race, lost update, overwrite, retry, operator status update, reconciler error, conflict on update, two people or controllers edit the same object, simultaneous, RetryOnConflict, compare-and-swap, stale copy, prevent concurrent writes, precondition failed, update rejected, write conflict, concurrent modification, kubectl edit fails to save, race condition, locking, last write wins
+  ko: 409 충돌, conflict, 낙관적 동시성 제어, 낙관적 락, 잠금, 동시 수정, 동시에 업데이트, 업데이트 실패, 덮어쓰기, 재시도, 오퍼레이터 에러, 수정 충돌, 동시에 고치면
+  ja: 409 競合, コンフリクト, 衝突, 楽観的並行性制御, 楽観ロック, 排他制御, 同時更新, 同時に編集, 更新 失敗, 上書き, リトライ, オペレーター エラー, 更新が競合, 同時に変更
 errors:
 - Operation cannot be fulfilled on
 - the object has been modified
@@ -71,7 +71,7 @@ advice:
 
     `kubectl apply`が毎回このエラーになる場合は、ファイルから`metadata.resourceVersion`を削除します。カスタムリソースでは、続けて`kubectl apply set-last-applied -f FILE`も必要な場合があります。`kubectl replace`では削除しないでください。オブジェクト全体が上書きされ、この例ではラベルが消えます。
 
-    プログラムでは、client-goの`retry.RetryOnConflict`などで読み込みから再試行します。コントローラーの[キャッシュ](answer:informer-resync)には自身の書き込みも遅れて届くため、ログにときどき出る競合は正常です。止まらない場合は、`kubectl get -o yaml --show-managed-fields`で他の書き込み元を探してください。
+    プログラムでは、client-goの`retry.RetryOnConflict`などで読み込みから再試行します。コントローラーの[キャッシュ](answer:informer-resync)には自身の書き込みも遅れて届くため、ログにときどき出る競合は正常です。止まらない場合は、`kubectl get -o yaml --show-managed-fields`でほかの書き込み元を探してください。
 lesson: conflict
 related: [resource-version, apply-conflict, apply-create-replace]
 upstream:

@@ -2,7 +2,7 @@ track: versions
 question:
   en: Who owns a field, and why “Apply failed with 1 conflict”?
   ko: 필드의 소유자는 누구이고, ‘Apply failed with 1 conflict’는 왜 나나요?
-  ja: フィールドの所有者は誰で、なぜ「Apply failed with 1 conflict」になりますか。
+  ja: フィールドの所有者は誰？「Apply failed with 1 conflict」の原因は？
 verdict:
   en: Whoever last changed a field owns it, and server-side apply refuses to change someone else's field.
   ko: 필드는 마지막으로 바꾼 쪽이 소유하며, 서버 사이드 적용은 다른 쪽이 소유한 필드의 변경을 거부합니다.
@@ -12,7 +12,7 @@ reason:
   ko: API 서버는 필드 관리자라고 부르는 이 소유자를 각 오브젝트의 `metadata.managedFields`에 기록합니다.
   ja: APIサーバーは、フィールドマネージャーと呼ばれるこの所有者を、各オブジェクトの`metadata.managedFields`に記録します。
 keywords:
-  en: server side apply, SSA, managed fields, field manager, ownership, force-conflicts, conflict with kubectl-client-side-apply, kubectl-edit, who changed this field, Helm, Argo CD, Flux, HPA replicas
+  en: server side apply, SSA, managed fields, field manager, ownership, force-conflicts, conflict with kubectl-client-side-apply, kubectl-edit, who changed this field, Helm, Argo CD, Flux, HPA replicas, managedFields, field owner, two tools fight over a field, take over a field, field conflict, who manages this field, conflicting managers, GitOps fights with autoscaler, Terraform
   ko: 서버사이드 어플라이, server-side apply, SSA, 필드 매니저, 소유권, apply 충돌, 강제 적용, 누가 바꿨는지, 헬름, Helm, Argo CD, HPA
   ja: サーバーサイドアプライ, server-side apply, SSA, フィールド管理, 所有権, apply 競合, コンフリクト, 強制適用, 誰が変更したか, Helm, Argo CD, HPA
 errors:

@@ -2,7 +2,7 @@ track: reads
 question:
   en: What does 410 “too old resource version” mean?
   ko: 410 ‘too old resource version’ 오류는 무슨 뜻인가요?
-  ja: 410「too old resource version」とはどういう意味ですか。
+  ja: 410「too old resource version」の意味は？
 verdict:
   en: The client requested changes that the server no longer keeps, and must list the objects again.
   ko: 서버에 더는 남아 있지 않은 변경을 요청했다는 뜻이며, 클라이언트는 목록을 다시 조회해야 합니다.
@@ -12,7 +12,7 @@ reason:
   ko: 워치는 `resourceVersion` 값이 가리키는 지점 이후의 변경을 스트리밍하는데, API 서버는 최근 변경만 메모리에 보관합니다.
   ja: Watchは`resourceVersion`が示す位置より後の変更を配信しますが、APIサーバーは最近の変更だけをメモリに保持します。
 keywords:
-  en: 410 Gone, Expired, ResourceExpired, watch ended with, watch closed, watch keeps failing, disconnects, reflector warning, relist, Python ApiException, watch cache, after restart
+  en: 410 Gone, Expired, ResourceExpired, watch ended with, watch closed, watch keeps failing, disconnects, reflector warning, relist, Python ApiException, watch cache, after restart, watch expired, watch dies, watch error, resource version too old, 410 error, watch stream ends, cannot resume a watch, watcher fell behind, history window
   ko: 410 Gone, Expired, 리소스 버전 만료, 너무 오래된, watch 끊김, 워치 종료, 감시 에러, reflector 경고, 재조회, 워치 캐시
   ja: 410 Gone, Expired, リソースバージョンが古すぎる, 期限切れ, watch 切れる, ウォッチ 切断, 監視 エラー, reflector 警告, 再取得, Watchキャッシュ
 errors:
@@ -26,7 +26,7 @@ scenario:
   - note:
       en: A client lists the ConfigMaps and remembers its position. Then it misses a change.
       ko: 클라이언트가 컨피그맵 목록을 조회하고 그 지점을 기억합니다. 그 뒤 변경 하나를 놓칩니다.
-      ja: クライアントがConfigMapのリストを取得し、その位置を覚えます。その後、変更を1件見逃します。
+      ja: クライアントがConfigMapのリストを取得し、その位置を記録します。その後、変更を1件見逃します。
     moves:
     - url=/api/v1/namespaces/default/configmaps
     - rv=$(kubectl get --raw $url | jq -r .metadata.resourceVersion)

@@ -2,7 +2,7 @@ track: reads
 question:
   en: How do I list and watch without missing a change?
   ko: 변경을 놓치지 않고 목록 조회와 워치를 하려면 어떻게 하나요?
-  ja: 変更を取りこぼさずにリストとWatchを行うにはどうしますか。
+  ja: 変更を取りこぼさずにリストとWatchを行うには？
 verdict:
   en: List first, and then watch from the list's `resourceVersion`.
   ko: 먼저 목록을 조회하고, 그 목록의 `resourceVersion`부터 워치하세요.
@@ -12,7 +12,7 @@ reason:
   ko: 이 번호는 목록이 어느 시점의 것인지 나타내며, 워치는 연결 전에 일어난 것까지 포함해 그 이후의 모든 변경을 순서대로 보내 줍니다.
   ja: この番号はリストがどの時点のものかを示し、Watchは接続前に起きたものも含め、それより後の変更をすべて順番に配信します。
 keywords:
-  en: ListAndWatch, how watch works, resume, reconnect, missed events, gap, subscribe, get notified, polling, bookmark, pagination, paging, chunks, limit, continue token, streaming list, WatchList
+  en: ListAndWatch, how watch works, resume, reconnect, missed events, gap, subscribe, get notified, polling, bookmark, pagination, paging, chunks, limit, continue token, streaming list, WatchList, lose events when a watch reconnects, watch for changes, real-time updates, how controllers learn of changes, large list in pages, what is a watch, list then watch, do not miss updates, push or poll, long-running connection, kubectl get -w, streaming changes, how controllers find out about changes, detect changes
   ko: list watch, 리스트 와치, 감시, 변경 감지, 동작 원리, 재연결, 재개, 이벤트 누락, 북마크, bookmark, 페이지네이션, 페이징, continue 토큰
   ja: list watch, ウォッチ, 一覧, 監視, 変更検知, 仕組み, 再接続, 再開, イベント 取りこぼし, ブックマーク, bookmark, ページネーション, ページング, continueトークン
 scenario:
@@ -53,8 +53,8 @@ advice:
   ko: |
     클라이언트 라이브러리에 [informer](answer:informer-resync)가 있으면 그것을 쓰세요. 없다면 다음과 같이 합니다.
 
-    1. 긴 목록은 페이지로 나눠 받으세요. `limit=500` 파라미터를 주고 응답의 `continue` 토큰을 다음 요청에 넘깁니다. 모든 페이지는 같은 시점을 보여 줍니다.
-    2. `allowWatchBookmarks=true` 파라미터로 워치하세요. *북마크*는 변경이 없는 동안 만료되지 않도록 `resourceVersion` 값만 갱신하는 워치 이벤트입니다. 반드시 온다는 보장은 없습니다.
+    1. 긴 목록은 페이지로 나눠 받으세요. `limit=500` 매개변수를 주고 응답의 `continue` 토큰을 다음 요청에 넘깁니다. 모든 페이지는 같은 시점을 보여 줍니다.
+    2. `allowWatchBookmarks=true` 매개변수로 워치하세요. *북마크*는 변경이 없는 동안 만료되지 않도록 `resourceVersion` 값만 갱신하는 워치 이벤트입니다. 반드시 온다는 보장은 없습니다.
     3. 워치는 언젠가 끊깁니다. 마지막 워치 이벤트나 북마크의 `resourceVersion`부터 재개하세요.
     4. [410 ‘too old resource version’](answer:too-old-resource-version) 오류가 나면 목록을 다시 조회하세요. 그사이의 변경은 받을 수 없으므로 목록을 사본과 비교해 삭제된 것까지 찾습니다.
   ja: |

@@ -2,7 +2,7 @@ track: reads
 question:
   en: What is an informer, and does a resync contact the API server?
   ko: informer는 무엇이고, resync는 API 서버에 요청을 보내나요?
-  ja: informerとは何ですか。resyncはAPIサーバーに問い合わせますか。
+  ja: informerとは？resyncはAPIサーバーに問い合わせる？
 verdict:
   en: An informer is a controller's local cache of objects, and a resync only replays that cache, without a request.
   ko: informer는 컨트롤러가 가진 오브젝트의 로컬 캐시이며, resync는 요청 없이 그 캐시의 내용을 다시 전달할 뿐입니다.
@@ -12,7 +12,7 @@ reason:
   ko: informer는 서버의 변경 스트림인 워치로 캐시를 갱신하고, 끊기면 다시 연결하며, 변경마다 핸들러를 호출합니다.
   ja: informerはWatch(サーバーからの変更のストリーム)でキャッシュを更新し、切れたら再接続し、変更ごとにハンドラーを呼び出します。
 keywords:
-  en: informer vs watch, SharedInformer, lister, reflector, resyncPeriod, SyncPeriod, relist, client-go, controller-runtime, operator, periodic reconcile, update handler called without a change, polling, load
+  en: informer vs watch, SharedInformer, lister, reflector, resyncPeriod, SyncPeriod, relist, client-go, controller-runtime, operator, periodic reconcile, update handler called without a change, polling, load, resync period, reconcile runs again although nothing changed, informer cache, work queue, how informers work, DeltaFIFO, local cache, OnUpdate fires repeatedly, does resync hit the API server, controller reads old data after an update, controller does not see its own write, stale controller cache
   ko: 인포머, 리싱크, 재동기화 주기, watch 차이, 리스터, 리플렉터, SharedInformer, client-go, 오퍼레이터, 변경 없는데 reconcile 호출, 폴링, 부하
   ja: インフォーマー, リシンク, 再同期 間隔, watch 違い, リスター, リフレクター, SharedInformer, client-go, オペレーター, 変更がないのに定期的にreconcile, ポーリング, 負荷
 scenario:

@@ -2,7 +2,7 @@ track: reads
 question:
   en: Does kubectl get read from etcd, or from a cache?
   ko: kubectl get은 etcd에서 읽나요, 캐시에서 읽나요?
-  ja: kubectl getはetcdとキャッシュのどちらから読み込みますか。
+  ja: kubectl getはetcdとキャッシュのどちらから読み込む？
 verdict:
   en: One object comes from etcd, and a list from the API server's cache, after a check with etcd that it is up to date.
   ko: 오브젝트 하나는 etcd에서 읽고, 목록은 API 서버의 캐시가 최신인지 etcd에 확인한 뒤 캐시에서 읽습니다.
@@ -12,7 +12,7 @@ reason:
   ko: "`resourceVersion=0` 요청은 클러스터의 데이터베이스인 etcd를 거치지 않고, 아무리 오래되었더라도 캐시에 있는 내용을 받습니다."
   ja: "`resourceVersion=0`のリクエストは、クラスターのデータベースであるetcdを経由せず、どれだけ古くてもキャッシュの内容を受け取ります。"
 keywords:
-  en: does get or list hit etcd, reach etcd, watch cache, apiserver cache, cacher, resourceVersion 0, rv=0, consistent read, stale list, outdated data, read path, expensive list, etcd load, ConsistentListFromCache
+  en: does get or list hit etcd, reach etcd, watch cache, apiserver cache, cacher, resourceVersion 0, rv=0, consistent read, stale list, outdated data, read path, expensive list, etcd load, ConsistentListFromCache, are reads cached, does every request go to the database, kubectl get shows old data, where does kubectl get read from, served from cache or etcd, bypass the cache, large lists overload etcd, fresh data, does the apiserver query etcd for each request
   ko: 워치 캐시, watch cache, apiserver 캐싱, etcd 직접 조회, 리소스 버전 0, rv=0, 일관된 읽기, 오래된 데이터, 읽기 경로, list 부하, 리스트
   ja: Watchキャッシュ, ウォッチキャッシュ, watch cache, etcdに直接アクセス, 毎回, リソースバージョン 0, rv=0, 整合性のある読み込み, 古いデータ, 読み取り 経路, list 負荷, 一覧
 errors:

@@ -2,7 +2,7 @@ track: encryption
 question:
   en: Are Secrets encrypted in etcd, or only base64?
   ko: 시크릿은 etcd에 암호화되어 저장되나요, base64로만 저장되나요?
-  ja: Secretはetcdで暗号化されていますか。それともbase64だけですか。
+  ja: etcdのSecretは暗号化されている？それともbase64だけ？
 verdict:
   en: "Neither: by default, etcd has the raw bytes, unencrypted."
   ko: 둘 다 아니며, 기본 설정에서는 원래 바이트가 평문 그대로 저장됩니다.
@@ -12,9 +12,9 @@ reason:
   ko: base64는 쿠버네티스 API가 JSON과 YAML에서 바이트를 표기하는 방법일 뿐이며 누구나 디코딩할 수 있습니다.
   ja: base64はKubernetes APIがJSONやYAMLでバイト列を表す方法にすぎず、誰でもデコードできます。
 keywords:
-  en: are secrets safe, secure, plaintext, plain text, cleartext, password visible, encoded, leak, who can read
-  ko: Secret 안전, 보안, 평문, 비밀번호 노출, 패스워드, 인코딩, 유출
-  ja: シークレット, 安全, セキュリティ, 平文, パスワード 丸見え, エンコード, 漏洩
+  en: are secrets safe, secure, plaintext, plain text, cleartext, password visible, encoded, leak, who can read, are Secrets encrypted by default, really secret, is base64 encryption, credentials, attacker with access to etcd, stolen disk or backup, read a Secret from etcd, how Secrets are stored, protected, exposed, clear text, readable, hacker reads passwords from etcd, password in the database file, token, API key, sensitive data, steal Secrets, are Secrets stored securely, encoding versus encryption, unencrypted, does a backup contain Secrets, see a Secret with etcdctl
+  ko: Secret 안전, 보안, 평문, 비밀번호 노출, 패스워드, 인코딩, 유출, 시크릿 그대로 보임, 기본 암호화 여부, 비밀번호 그대로, 탈취, 암호화되어 있나
+  ja: シークレット, 安全, セキュリティ, 平文, パスワード 丸見え, エンコード, 漏洩, Secretは安全, デフォルトで暗号化, 暗号化されているか, パスワードが見える, 盗まれる, 機密情報
 scenario:
   world: {members: 1, nodes: 0, controllers: false}
   steps:

@@ -2,7 +2,7 @@ track: encryption
 question:
   en: How do I turn on encryption at rest, and verify it?
   ko: 저장 데이터 암호화는 어떻게 켜고 확인하나요?
-  ja: 保存時の暗号化を有効にして確認するには、どうすればよいですか。
+  ja: 保存時の暗号化を有効にして確認するには？
 verdict:
   en: Give kube-apiserver an EncryptionConfiguration, and then rewrite every Secret.
   ko: kube-apiserver에 EncryptionConfiguration을 지정한 뒤 모든 시크릿을 다시 쓰세요.
@@ -12,9 +12,9 @@ reason:
   ko: 시크릿은 쓸 때만 암호화되며, 암호화된 값에는 etcd에서 `k8s:enc:` 접두사가 붙습니다.
   ja: Secretは書き込み時にだけ暗号化され、暗号化されたetcdの値は`k8s:enc:`で始まります。
 keywords:
-  en: enable, set up, configure, encrypt secrets in etcd, check, existing old secrets still plaintext, not encrypted, re-encrypt, encryption-provider-config, aescbc, aesgcm, secretbox, identity, CKS
-  ko: Secret 암호화 설정, 활성화, 적용 방법, 검증, 기존 시크릿 평문, 암호화 안 됨, 재암호화, 프로바이더, encryption at rest, aescbc, secretbox, CKS
-  ja: シークレット 暗号化 設定, 有効化, 手順, 検証, 既存のSecret 平文のまま, 暗号化されない, 再暗号化, encryption at rest, aescbc, secretbox, CKS
+  en: enable, set up, configure, encrypt secrets in etcd, check, existing old secrets still plaintext, not encrypted, re-encrypt, encryption-provider-config, aescbc, aesgcm, secretbox, identity, CKS, how to encrypt Secrets, enable encryption, EncryptionConfiguration example, confirm, prove, protect, which provider, turn on Secret encryption, secure Secrets at rest, is encryption working, encrypt existing Secrets, encrypt ConfigMaps, compliance, data at rest
+  ko: Secret 암호화 설정, 활성화, 적용 방법, 검증, 기존 시크릿 평문, 암호화 안 됨, 재암호화, 프로바이더, encryption at rest, aescbc, secretbox, CKS, 암호화하는 방법, 암호화 켜기, 암호화 확인
+  ja: シークレット 暗号化 設定, 有効化, 手順, 検証, 既存のSecret 平文のまま, 暗号化されない, 再暗号化, encryption at rest, aescbc, secretbox, CKS, 暗号化する方法, 暗号化したい, 暗号化を有効, 暗号化の確認
 errors:
 - error reading encryption provider configuration file
 scenario:

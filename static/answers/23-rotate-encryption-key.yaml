@@ -2,7 +2,7 @@ track: encryption
 question:
   en: How do I rotate an encryption key, and what if I lose the old one?
   ko: 암호화 키는 어떻게 교체하며, 이전 키를 잃으면 어떻게 되나요?
-  ja: 暗号鍵はどうローテーションしますか。古い鍵を失うとどうなりますか。
+  ja: 暗号鍵をローテーションするには？古い鍵を失うとどうなる？
 verdict:
   en: Switch to the new key, rewrite every Secret, and only then remove the old key.
   ko: 새 암호화 키로 전환하고 모든 시크릿을 다시 쓴 뒤에만 이전 키를 제거하세요.
@@ -12,9 +12,9 @@ reason:
   ko: 값은 암호화할 때 쓴 키로만 복호화할 수 있으므로, 그 키가 빠지면 되돌려 놓을 때까지 읽기가 실패합니다.
   ja: 値は暗号化に使った鍵でしか復号できないため、その鍵がないと、元に戻すまで読み込みが失敗します。
 keywords:
-  en: key rotation, change, replace, lost, deleted, wrong key, cannot decrypt, decryption failed, secrets unreadable, cannot list secrets, internal error 500, recover, EncryptionConfiguration, aescbc
-  ko: 키 로테이션, 순환, 변경, 분실, 잃어버림, 복호화 실패, 복호화 오류, Secret 조회 안 됨, 시크릿 읽을 수 없음, 복구, key rotation, aescbc
-  ja: 暗号化キー, キーローテーション, 鍵の交換, 変更, 更新, 紛失, なくした, 復号できない, 復号化 失敗, シークレット 読めない, 復旧, key rotation, aescbc
+  en: key rotation, change, replace, lost, deleted, wrong key, cannot decrypt, decryption failed, secrets unreadable, cannot list secrets, internal error 500, recover, EncryptionConfiguration, aescbc, lost encryption key or config, removed the old key, new encryption key, compromised or leaked key, change encryption key without downtime, order of keys, Secrets broken after a key change, missing key, overwrote the encryption config, replace the Secret encryption key, how often to rotate
+  ko: 키 로테이션, 순환, 변경, 분실, 잃어버림, 복호화 실패, 복호화 오류, Secret 조회 안 됨, 시크릿 읽을 수 없음, 복구, key rotation, aescbc, 키를 잃어버렸, 키 바꾸기, 시크릿 암호화 키 교체
+  ja: 暗号化キー, キーローテーション, 鍵の交換, 変更, 更新, 紛失, なくした, 復号できない, 復号化 失敗, シークレット 読めない, 復旧, key rotation, aescbc, 鍵をなくした, 鍵を変える, Secretの暗号鍵の入れ替え
 errors:
 - no matching key was found for the provided
 - unable to transform key
@@ -138,7 +138,7 @@ advice:
     3. Secretと、ほかの暗号化対象のリソースを書き直します。Secretを`kubectl apply`で管理している場合は、`replace`の代わりに`kubectl patch -f - --type=merge -p '{}'`にパイプします。そうしないと、他者が追加したフィールドが次の`apply`で消えます。
     4. どのプレフィックスにも現れなくなったら、古い鍵を削除します。以前のバックアップ用にコピーは残します。
 
-    Kubernetes 1.37以降は、次のオブジェクトを適用すると、1つのリソースについて手順3が行われます。条件`Succeeded`が真になるまで待ってください。
+    Kubernetes 1.37以降は、次のオブジェクトを適用すると、1つのリソースについて手順3が行われます。コンディション`Succeeded`が真になるまで待ってください。
 
     ```
     apiVersion: storagemigration.k8s.io/v1

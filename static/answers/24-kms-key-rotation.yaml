@@ -2,7 +2,7 @@ track: encryption
 question:
   en: What happens to Secrets when a KMS key rotates?
   ko: KMS 키가 교체되면 시크릿은 어떻게 되나요?
-  ja: KMSの鍵をローテーションすると、Secretはどうなりますか。
+  ja: KMSの鍵をローテーションすると、Secretはどうなる？
 verdict:
   en: New writes switch to the new key, but stored Secrets need the old one until you rewrite them.
   ko: 새로 쓰는 값에는 새 키가 쓰이지만, 기존 시크릿에는 다시 쓸 때까지 이전 키가 필요합니다.
@@ -12,7 +12,7 @@ reason:
   ko: KMS v2에서는 kube-apiserver가 키 관리 서비스(KMS)의 현재 키를 약 1분마다 확인하므로 재시작할 필요가 없습니다.
   ja: KMS v2では、kube-apiserverが鍵管理サービス(KMS)の現在の鍵を約1分ごとに確認するため、再起動は不要です。
 keywords:
-  en: KEK, DEK, envelope encryption, key_id, key version, automatic rotation, re-encrypt, disable or delete old KMS key, plugin down, outage, Vault, AWS KMS, Cloud KMS, Azure Key Vault, HSM
+  en: KEK, DEK, envelope encryption, key_id, key version, automatic rotation, re-encrypt, disable or delete old KMS key, plugin down, outage, Vault, AWS KMS, Cloud KMS, Azure Key Vault, HSM, KMS v2, KMS provider, KMS unavailable, external key management, KMS key deleted or disabled, KMS plugin, customer managed key, CMK, GCP KMS, data encryption key, KMS is down
   ko: KEK, DEK, 엔벨로프 암호화, 봉투 암호화, 키 로테이션, 자동 순환, Secret 재암호화, KMS 키 삭제, 비활성화, 플러그인 장애, Vault, 볼트, AWS KMS
   ja: KEK, DEK, エンベロープ暗号化, KMSキー, 自動ローテーション, 更新, シークレット 再暗号化, 鍵の削除, 無効化, プラグイン 障害, Vault, AWS KMS
 errors:

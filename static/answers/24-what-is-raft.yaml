@@ -2,7 +2,7 @@ track: replication
 question:
   en: What is Raft, and why does etcd use it?
   ko: Raft는 무엇이고, etcd는 왜 Raft를 사용하나요?
-  ja: Raftとは何ですか。etcdはなぜRaftを使うのですか。
+  ja: Raftとは？etcdはなぜRaftを使う？
 verdict:
   en: Raft is the consensus algorithm that keeps the same data on all of etcd's servers, even when some of them fail.
   ko: Raft는 일부 서버에 장애가 나도 모든 etcd 서버가 같은 데이터를 갖도록 하는 합의 알고리즘입니다.
@@ -12,9 +12,9 @@ reason:
   ko: 서버들이 선출한 리더가 모든 쓰기의 순서를 정하고, 과반수가 저장하면 쓰기가 성공합니다.
   ja: サーバーが選出したリーダーがすべての書き込みの順序を決め、過半数が保存すると書き込みが成功します。
 keywords:
-  en: Raft explained, how Raft works, consensus protocol, log replication, replicated state machine, how members agree, stay in sync, committed, Paxos
-  ko: Raft란, 래프트, 라프트, 뭔가요, 동작 원리, 합의 프로토콜, 분산 합의, 컨센서스, 로그 복제, 멤버 간 동기화, 커밋, 팩소스
-  ja: Raftって何, ラフト, 仕組み, 分散合意, 合意形成, コンセンサス, プロトコル, ログ複製, レプリケーション, メンバー間の同期, コミット
+  en: Raft explained, how Raft works, consensus protocol, log replication, replicated state machine, how members agree, stay in sync, committed, Paxos, how etcd replicates data, how etcd stays consistent, when is a write committed, leader and followers, how nodes agree, agreement, distributed consensus, how data is copied between members, Raft log, majority acknowledges a write, when is a write durable, durability
+  ko: Raft란, 래프트, 라프트, 뭔가요, 동작 원리, 합의 프로토콜, 분산 합의, 컨센서스, 로그 복제, 멤버 간 동기화, 커밋, 팩소스, 데이터 복제 방식
+  ja: Raftって何, ラフト, 仕組み, 分散合意, 合意形成, コンセンサス, プロトコル, ログ複製, レプリケーション, メンバー間の同期, コミット, データの複製
 scenario:
   world: {kube: false, members: 3}
   steps:

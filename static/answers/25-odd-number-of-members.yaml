@@ -2,7 +2,7 @@ track: replication
 question:
   en: Why should etcd have an odd number of members?
   ko: etcd 멤버는 왜 홀수로 구성하나요?
-  ja: etcdのメンバーは、なぜ奇数台にするのですか。
+  ja: etcdのメンバーを奇数台にするのはなぜ？
 verdict:
   en: Four members survive only one failure, just like three, and two survive none.
   ko: 멤버가 4개여도 3개일 때처럼 1개의 장애만 견디고, 2개이면 하나도 견디지 못하기 때문입니다.
@@ -12,9 +12,9 @@ reason:
   ko: 모든 쓰기에는 쿼럼, 즉 중단된 것까지 포함한 전체 멤버(etcd 서버)의 과반수가 필요합니다.
   ja: どの書き込みにもクォーラム、つまり停止中のものも含めた全メンバー(etcdサーバー)の過半数が必要です。
 keywords:
-  en: why 3 members, why three nodes, 3 or 5, 2 nodes, 4 nodes, even number, how many masters, control plane nodes, minimum cluster size, majority, quorum formula, fault tolerance, high availability, HA
-  ko: 왜 3대, 3개, 5대, 2대, 4대, 짝수, 노드 개수, 마스터 몇 대, 컨트롤 플레인, 최소 구성, 정족수, quorum, 장애 허용, 고가용성, 이중화, HA
-  ja: なぜ3台, 5台, 2台構成, 4台, 偶数, ノード数, 台数, マスター 何台, コントロールプレーン, 最小構成, 定足数, quorum, 耐障害性, 高可用性, 冗長化, HA
+  en: why 3 members, why three nodes, 3 or 5, 2 nodes, 4 nodes, even number, how many masters, control plane nodes, minimum cluster size, majority, quorum formula, fault tolerance, high availability, HA, how many members do I need, how many can fail, what is quorum, is a single node enough, 7 nodes, tolerate failures, recommended count, more members, why not 2 or 4, better than 3, one member fails, how many replicas or instances, 5 instead of 3, two-node cluster, four-node cluster, ideal number of servers, redundancy, how many failures can it survive, quorum size, 6 members, is four safer than three
+  ko: 왜 3대, 3개, 5대, 2대, 4대, 짝수, 노드 개수, 마스터 몇 대, 컨트롤 플레인, 최소 구성, 정족수, quorum, 장애 허용, 고가용성, 이중화, HA, 몇 개, 노드 수, 쿼럼이란, 몇 대가 적당, 2대로 구성
+  ja: なぜ3台, 5台, 2台構成, 4台, 偶数, ノード数, 台数, マスター 何台, コントロールプレーン, 最小構成, 定足数, quorum, 耐障害性, 高可用性, 冗長化, HA, 何台必要, クォーラムとは, 何台がいい, 2台ではだめ
 scenario:
   world: {kube: false, members: 4}
   steps:

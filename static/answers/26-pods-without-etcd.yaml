@@ -2,7 +2,7 @@ track: replication
 question:
   en: Do Pods keep running when etcd is down or has no quorum?
   ko: etcd가 중단되거나 쿼럼을 잃어도 파드는 계속 실행되나요?
-  ja: etcdが停止したりクォーラムを失ったりしても、Podは動き続けますか。
+  ja: etcdが停止したりクォーラムを失ったりしても、Podは動き続ける？
 verdict:
   en: Yes, but kubectl fails, and nothing can be deployed, scaled or rescheduled.
   ko: 계속 실행되지만, kubectl은 실패하고 배포, 스케일링, 재스케줄링은 할 수 없습니다.
@@ -12,9 +12,9 @@ reason:
   ko: 컨테이너는 클러스터의 데이터베이스인 etcd 없이도 실행되지만, 모든 변경과 일반적인 읽기에는 etcd 멤버의 과반수인 쿼럼이 필요합니다.
   ja: コンテナはクラスターのデータベースであるetcdなしでも動きますが、変更や通常の読み込みには、etcdのメンバーの過半数(クォーラム)が必要です。
 keywords:
-  en: etcd outage, dies, crashed, stopped, unavailable, control plane down, master down, kubectl hangs, times out, not responding, timeout, read-only, impact, workloads, application still works, downtime, traffic
-  ko: etcd 장애, 다운, 죽으면, 컨트롤 플레인 장애, 마스터 다운, kubectl 멈춤, 타임아웃, 응답 없음, 먹통, 시간 초과, 읽기 전용, 서비스 영향, 앱, 워크로드, Pod, quorum, 정족수, 리더 없음
-  ja: etcd 障害, ダウン, 落ちたら, 止まったら, コントロールプレーン 停止, マスター, kubectl 固まる, タイムアウト, 応答しない, 読み取り専用, サービス 影響, アプリ, ワークロード, ポッド, quorum, リーダー不在
+  en: etcd outage, dies, crashed, stopped, unavailable, control plane down, master down, kubectl hangs, times out, not responding, timeout, read-only, impact, workloads, application still works, downtime, traffic, what happens if etcd goes down, do apps survive, offline, services keep serving, API server down, control plane unreachable, running pods affected, etcd cluster is unavailable, all members down, whole control plane fails, site still up, existing pods keep running, do workloads stop, users affected, blast radius, shut down etcd, do pods die when quorum is lost
+  ko: etcd 장애, 다운, 죽으면, 컨트롤 플레인 장애, 마스터 다운, kubectl 멈춤, 타임아웃, 응답 없음, 먹통, 시간 초과, 읽기 전용, 서비스 영향, 앱, 워크로드, Pod, quorum, 정족수, 리더 없음, 꺼지면, 멈추면, 서비스 중단 여부, 전부 죽으면
+  ja: etcd 障害, ダウン, 落ちたら, 止まったら, コントロールプレーン 停止, マスター, kubectl 固まる, タイムアウト, 応答しない, 読み取り専用, サービス 影響, アプリ, ワークロード, ポッド, quorum, リーダー不在, etcdが落ちた, 止まるとどうなる, サービスは止まる, 全台停止
 errors:
 - "etcdserver: request timed out"
 - "etcdserver: no leader"
@@ -32,7 +32,7 @@ scenario:
   - note:
       en: "The Pod `web` is running when two of etcd's three members crash. The last one cannot elect a leader. etcd does not become read-only: reads fail too."
       ko: "`web` 파드가 실행 중일 때 etcd 멤버 3개 중 2개가 중단됩니다. 남은 하나로는 리더를 선출할 수 없습니다. etcd는 읽기 전용이 되는 것이 아니라 읽기도 실패합니다."
-      ja: Pod `web`の実行中に、etcdのメンバー3台中2台がクラッシュします。残る1台ではリーダーを選出できません。etcdは読み込み専用になるのではなく、読み込みも失敗します。
+      ja: Pod `web`の実行中に、etcdのメンバー3台中2台がクラッシュします。残る1台ではリーダーを選出できません。etcdは読み取り専用になるのではなく、読み込みも失敗します。
     moves:
     - {fault: crash, member: m2}
     - {fault: crash, member: m3}
@@ -74,7 +74,7 @@ advice:
 
     타임아웃된 쓰기도 반영될 수 있으니 다시 보내기 전에 확인하세요.
   ja: |
-    タイムアウトだけでは、etcdの停止とは断定できません。[`etcdctl endpoint health`](answer:etcdctl-certificates)が成功するなら、[遅いディスク](answer:took-too-long)、APIサーバーの過負荷、遅いAdmission Webhookを疑います。etcdが停止している場合は次のようにします。
+    タイムアウトだけでは、etcdの停止とは断定できません。[`etcdctl endpoint health`](answer:etcdctl-certificates)が成功するなら、[遅いディスク](answer:took-too-long)、APIサーバーの過負荷、遅いアドミッションWebhookを疑います。etcdが停止している場合は次のようにします。
 
     1. ワーカーノードは再起動しないでください。etcdが復旧するまで、そのノードのPodは起動できなくなります。Serviceは直前の経路を保ちますが、Kubernetes APIを呼び出すアプリケーションは失敗することがあります。
     2. etcdの各ホストで原因を調べます。kubeadmでは、APIサーバーなしで動く`crictl ps -a --name etcd`と`crictl logs`を使います。

@@ -2,7 +2,7 @@ track: replication
 question:
   en: What happens when etcd's leader dies?
   ko: etcd 리더에 장애가 나면 어떻게 되나요?
-  ja: etcdのリーダーが停止すると、どうなりますか。
+  ja: etcdのリーダーが停止するとどうなる？
 verdict:
   en: If a majority of the members is left, they elect a new leader, usually in one or two seconds.
   ko: 멤버의 과반수가 남아 있으면 보통 1~2초 만에 새 리더를 선출합니다.
@@ -12,9 +12,9 @@ reason:
   ko: 성공 응답을 받은 쓰기는 과반수에 저장되어 있고 이들은 그 쓰기가 없는 멤버에게 투표하지 않으므로 유실되지 않습니다.
   ja: 成功が返った書き込みは過半数が保存しており、それを持たないメンバーには投票しないため、失われません。
 keywords:
-  en: leader crash, fails, goes down, killed, graceful stop, SIGTERM, handover, reboot, failover, Raft election, re-election, term, data loss, downtime, how long, frequent leader changes, flapping, find who is the leader
-  ko: 리더 다운, 죽으면, 정상 종료, SIGTERM, 재부팅, 페일오버, 장애 조치, 리더 선거, 재선출, 임기, 데이터 손실, 잦은 리더 변경, 리더 확인, 래프트, Raft, leader, failover
-  ja: リーダー 障害, ダウン, 落ちたら, 死んだら, 正常停止, SIGTERM, フェイルオーバー, リーダー選挙, 再選出, 任期, データ消失, 頻繁な交代, 切り替わり, リーダー 確認, Raft, leader, failover
+  en: leader crash, fails, goes down, killed, graceful stop, SIGTERM, handover, reboot, failover, Raft election, re-election, term, data loss, downtime, how long, frequent leader changes, flapping, find who is the leader, leader election, how is a new leader chosen, leader keeps changing, lost leader, are writes lost, move-leader, etcdHighNumberOfLeaderChanges, kill the leader, leader is lost, who becomes leader, takes over, election time, unstable leader, many elections, restart the leader, leader node is down
+  ko: 리더 다운, 죽으면, 정상 종료, SIGTERM, 재부팅, 페일오버, 장애 조치, 리더 선거, 재선출, 임기, 데이터 손실, 잦은 리더 변경, 리더 확인, 래프트, Raft, leader, failover, 리더 선출, 리더가 자꾸 바뀜, 리더가 죽으면, 새 리더
+  ja: リーダー 障害, ダウン, 落ちたら, 死んだら, 正常停止, SIGTERM, フェイルオーバー, リーダー選挙, 再選出, 任期, データ消失, 頻繁な交代, 切り替わり, リーダー 確認, Raft, leader, failover, リーダー選出, リーダーが変わる, 新しいリーダー
 errors:
 - "etcdserver: leader changed"
 - "etcdserver: request timed out, possibly due to previous leader failure"
@@ -47,7 +47,7 @@ scenario:
     - new_commands[2].output.contains("blue")
   - note:
       en: A graceful stop is different. m1 starts again and becomes the leader. Then it gets SIGTERM, and hands over before it exits, so a write succeeds at once.
-      ko: 정상 종료는 다릅니다. m1 멤버가 다시 시작해 리더가 됩니다. 이어서 SIGTERM을 받으면 종료 전에 리더 역할을 넘기므로 쓰기가 곧바로 성공합니다.
+      ko: 정상 종료는 다릅니다. m1 멤버가 재시작해 리더가 됩니다. 이어서 SIGTERM을 받으면 종료 전에 리더십을 넘기므로 쓰기가 곧바로 성공합니다.
       ja: 正常停止の場合は異なります。m1が再起動してリーダーになります。その後SIGTERMを受けると、終了前にリーダーを移譲するため、書き込みはすぐに成功します。
     moves:
     - {fault: restart, member: m1}
@@ -70,7 +70,7 @@ advice:
 
     An occasional election is harmless. If the metric `etcd_server_leader_changes_seen_total` keeps rising, look for a [slow disk](answer:took-too-long), too little CPU, or a network that is too slow for the [timeouts](answer:members-across-regions).
   ko: |
-    중단된 멤버는 다시 시작하면 스스로 따라잡습니다. 데이터를 잃었다면 [교체](answer:replace-member)하세요. 그때까지 멤버 3개의 클러스터는 추가 장애를 견디지 못합니다.
+    중단된 멤버는 재시작하면 스스로 따라잡습니다. 데이터를 잃었다면 [교체](answer:replace-member)하세요. 그때까지 멤버 3개의 클러스터는 추가 장애를 견디지 못합니다.
 
     선출 중의 요청은 대기하거나 실패합니다. `leader changed` 오류가 난 읽기는 재시도하세요. 타임아웃된 쓰기는 저장되었을 수도 있으니 다시 보내기 전에 확인하세요.
 

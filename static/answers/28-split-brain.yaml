@@ -2,7 +2,7 @@ track: replication
 question:
   en: Can a network partition cause split brain in etcd?
   ko: 네트워크 파티션으로 etcd에 스플릿 브레인이 생길 수 있나요?
-  ja: ネットワーク分断で、etcdはスプリットブレインになりますか。
+  ja: ネットワーク分断で、etcdはスプリットブレインになる？
 verdict:
   en: "No: at most one side can complete writes, so the data never splits into two versions."
   ko: 아니요, 많아야 한쪽만 쓰기를 완료할 수 있으므로 데이터가 두 갈래로 나뉘지 않습니다.
@@ -12,9 +12,9 @@ reason:
   ko: 쓰기는 전체 멤버(etcd 서버)의 과반수가 저장해야 확정되는데, 양쪽이 동시에 과반수일 수는 없습니다.
   ja: 書き込みは全メンバー(etcdサーバー)の過半数が保存して初めて確定し、両側が同時に過半数になることはありません。
 keywords:
-  en: split-brain, two leaders, dual master, network split, netsplit, isolated, disconnected, cut off, minority, diverge, inconsistent, firewall, CAP theorem, Raft
-  ko: split brain, 스플릿브레인, 리더가 둘, 리더 2개, 네트워크 분할, 분리, 단절, 끊김, 고립, 격리, 데이터 불일치, 방화벽, CAP, Raft
-  ja: split brain, スプリットブレーン, リーダーが2台, ネットワークパーティション, 分割, 切断, 孤立, 隔離, 少数派, データ不整合, ファイアウォール, CAP, Raft
+  en: split-brain, two leaders, dual master, network split, netsplit, isolated, disconnected, cut off, minority, diverge, inconsistent, firewall, CAP theorem, members cannot reach each other, both sides accept writes, link between nodes breaks, partition heals, network failure between members, partitioned node, old leader isolated, two halves, conflicting writes on both sides, network outage
+  ko: split brain, 스플릿브레인, 리더가 둘, 리더 2개, 네트워크 분할, 분리, 단절, 끊김, 고립, 격리, 데이터 불일치, 방화벽, CAP, 네트워크 장애
+  ja: split brain, スプリットブレーン, リーダーが2台, ネットワークパーティション, 分割, 切断, 孤立, 隔離, 少数派, データ不整合, ファイアウォール, CAP, ネットワーク障害
 errors:
 - stepped down to follower since quorum is not active
 - peer became inactive (message send to peer failed)
@@ -25,7 +25,7 @@ scenario:
   - note:
       en: The leader m1, which orders all writes, is cut off from m2 and m3. It receives a write that it cannot complete, and steps down.
       ko: 쓰기의 순서를 정하는 리더인 m1 멤버가 m2, m3 멤버와 단절됩니다. 쓰기를 받지만 완료하지 못하고 리더에서 물러납니다.
-      ja: 書き込みの順序を決めるリーダーのm1が、m2とm3から切り離されます。書き込みを受け取っても完了できず、リーダーを降ります。
+      ja: 書き込みの順序を決めるリーダーのm1が、m2とm3から切り離されます。書き込みを受け取っても完了できず、リーダーを退任します。
     moves:
     - {fault: isolate, member: m1}
     - etcdctl put /owner bob --command-timeout=10s 2>&1 | tail -1
@@ -42,7 +42,7 @@ scenario:
   - note:
       en: The network heals. m1 discards `bob`, which no client could ever read, and catches up.
       ko: 네트워크가 복구됩니다. m1 멤버는 어느 클라이언트도 읽을 수 없었던 `bob` 값을 버리고 따라잡습니다.
-      ja: ネットワークが復旧します。m1は、どのクライアントからも読めなかった`bob`を捨てて追いつきます。
+      ja: ネットワークが復旧します。m1は、どのクライアントからも読めなかった`bob`を破棄して追いつきます。
     moves:
     - {fault: reconnect, member: m1}
     - {sleep: 3s}

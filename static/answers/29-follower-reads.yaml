@@ -1,8 +1,8 @@
 track: replication
 question:
   en: Must I talk to etcd's leader, and can a follower be stale?
-  ko: etcd 리더에만 요청해야 하나요? 팔로워는 오래된 값을 주나요?
-  ja: etcdはリーダーに接続すべきですか。フォロワーは古い値を返しますか。
+  ko: etcd 리더에만 요청해야 하나요? 팔로워는 오래된 값을 반환하나요?
+  ja: etcdの接続先はリーダーにすべき？フォロワーは古い値を返す？
 verdict:
   en: "Any member will do: its copy can be behind, but a default read returns the latest value or fails."
   ko: 어느 멤버에 요청해도 되며, 사본이 뒤처져 있더라도 기본 읽기는 최신 값을 반환하거나 실패합니다.
@@ -12,8 +12,8 @@ reason:
   ko: 리더의 데이터를 복제하는 멤버인 팔로워는 쓰기를 리더에 전달하고, 읽기에 응답하기 전에 리더에 확인합니다.
   ja: リーダーのデータを複製するメンバー(フォロワー)は、書き込みをリーダーに転送し、読み込みの前にリーダーに確認します。
 keywords:
-  en: linearizable vs serializable, stale read, old outdated data, replica lag, read from or write to follower, which endpoint, load balancer, strong or eventual consistency, ReadIndex, quorum read, same data on all nodes
-  ko: 팔로워 읽기, 팔로워 쓰기, 옛날 값, 복제 지연, 엔드포인트, 로드 밸런서, 강한 일관성, 최종 일관성, 정합성, linearizable, serializable, stale read, follower, ReadIndex
+  en: linearizable vs serializable, stale read, old outdated data, replica lag, read from or write to follower, which endpoint, load balancer, strong or eventual consistency, ReadIndex, quorum read, same data on all nodes, read from any member, eventually consistent, strongly consistent, consistency guarantee, do writes go to the leader, read your writes, must clients connect to the leader, nodes return different values, read from a follower, send writes to a follower, can reads be out of date, read replica, linearizability, up to date, consistency level
+  ko: 팔로워 읽기, 팔로워 쓰기, 옛날 값, 복제 지연, 엔드포인트, 로드 밸런서, 강한 일관성, 최종 일관성, 정합성, linearizable, serializable, stale read, follower, ReadIndex, 예전 값, 노드마다 다른 값
   ja: フォロワー 読み取り, 書き込み, 古いデータ, レプリケーション遅延, エンドポイント, ロードバランサー, 強整合性, 結果整合性, 一貫性, linearizable, serializable, stale read, follower, ReadIndex
 errors:
 - timed out waiting for read index response

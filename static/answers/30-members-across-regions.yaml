@@ -2,7 +2,7 @@ track: replication
 question:
   en: Can etcd members be in different regions, and with which timeouts?
   ko: etcd 멤버를 여러 리전에 둘 수 있나요? 타임아웃은 어떻게 정하나요?
-  ja: etcdのメンバーを別々のリージョンに置けますか。タイムアウトはどう決めますか。
+  ja: etcdのメンバーを別々のリージョンに置ける？タイムアウトはどう決める？
 verdict:
   en: Yes, but requests get slower, and it takes three regions to survive the loss of any one.
   ko: 가능하지만 요청이 느려지고, 어느 리전의 장애든 견디려면 리전이 3개 필요합니다.
@@ -12,9 +12,9 @@ reason:
   ko: 모든 쓰기와 기본 읽기는 멤버(etcd 서버) 과반수의 응답을 기다리며, 선출 타임아웃은 멤버 간 왕복 시간의 10배 이상이어야 합니다.
   ja: 書き込みとデフォルトの読み込みは毎回メンバー(etcdサーバー)の過半数を待ち、選出タイムアウトにはメンバー間の往復時間の10倍以上が必要です。
 keywords:
-  en: multi-region, cross region, two data centers, datacenter, DC, sites, stretched cluster, availability zones, multi-AZ, geo-distributed, WAN, maximum network latency, RTT, ping, tuning, heartbeat interval, election timeout
-  ko: 멀티 리전, 데이터센터, 데이터 센터 이중화, IDC, 가용 영역, 멀티 AZ, 지역 분산, 원거리, 네트워크 지연, 레이턴시, RTT, WAN, 튜닝, 하트비트 간격, region, election timeout
-  ja: マルチリージョン, データセンター またぐ, 2拠点, 東京と大阪, DC, アベイラビリティゾーン, マルチAZ, 地理分散, 遠隔地, ネットワーク遅延, レイテンシ, RTT, WAN, チューニング, ハートビート間隔, region, election timeout
+  en: multi-region, cross region, two data centers, datacenter, DC, sites, stretched cluster, availability zones, multi-AZ, geo-distributed, WAN, maximum network latency, RTT, ping, tuning, heartbeat interval, election timeout, latency between members, spread, span, continents, countries, clouds, far apart, distance, Europe and US, cities, locations, remote, round trip, on-prem and cloud, hybrid, multi-cloud, AWS regions, different buildings or offices, over VPN or the internet, high-latency link, second site, tiebreaker, milliseconds between members
+  ko: 멀티 리전, 데이터센터, 데이터 센터 이중화, IDC, 가용 영역, 멀티 AZ, 지역 분산, 원거리, 네트워크 지연, 레이턴시, RTT, WAN, 튜닝, 하트비트 간격, region, election timeout, 온프레미스 클라우드, 다른 지역
+  ja: マルチリージョン, データセンター またぐ, 2拠点, 東京と大阪, DC, アベイラビリティゾーン, マルチAZ, 地理分散, 遠隔地, ネットワーク遅延, レイテンシ, RTT, WAN, チューニング, ハートビート間隔, region, election timeout, オンプレとクラウド, 別の拠点
 errors:
 - should be at least as 5 times as --heartbeat-interval
 scenario:
@@ -48,7 +48,7 @@ scenario:
 recording: etcd/answer_members_across_regions
 limit:
   en: This run has the latency of a local network. To try a longer one, select a member in the playground's Raft view, open one of its *Links*, and set *Added delay*.
-  ko: 이 실행의 지연은 로컬 네트워크 수준입니다. 더 긴 지연은 플레이그라운드의 Raft 뷰에서 멤버를 선택하고 ‘링크’ 하나를 열어 ‘추가 지연’으로 시험할 수 있습니다.
+  ko: 이 실행의 지연은 로컬 네트워크 수준입니다. 더 긴 지연은 플레이그라운드의 Raft 보기에서 멤버를 선택하고 ‘링크’ 하나를 열어 ‘추가 지연’으로 시험할 수 있습니다.
   ja: この実行の遅延は、ローカルネットワーク相当です。より長い遅延は、プレイグラウンドのRaftビューでメンバーを選び、「リンク」の1つを開いて「追加の遅延」で試せます。
 advice:
   en: |
@@ -68,7 +68,7 @@ advice:
   ja: |
     できれば、同じリージョンの3ゾーンに置いてください。通常はデフォルト値で足ります。リージョンをまたぐ場合は、`ping`で最も長い往復時間を測り、100 msを超えるなら、次の設定を全メンバーで同じ値に引き上げます。
 
-    - `--heartbeat-interval`: リーダーが生存を知らせる間隔です。往復時間と同程度にします。デフォルトは100 msです。
+    - `--heartbeat-interval`: リーダーが稼働中であることを知らせる間隔です。往復時間と同程度にします。デフォルトは100 msです。
     - `--election-timeout`: リーダーを選び直すまで待つ時間です。往復時間の10倍以上にします。デフォルトは1,000 msで、ハートビート間隔の5倍以上、50秒以下だけを指定できます。
 
     往復時間が200 msなら、`200`と`2000`です。タイムアウトが長いほど、[リーダー障害](answer:leader-failure)で止まる時間も長くなります。

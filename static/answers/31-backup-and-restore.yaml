@@ -2,7 +2,7 @@ track: operations
 question:
   en: How do I back up and restore etcd?
   ko: etcd는 어떻게 백업하고 복원하나요?
-  ja: etcdはどのようにバックアップし、復元しますか。
+  ja: etcdをバックアップして復元するには？
 verdict:
   en: Save a snapshot with etcdctl, unpack it with etcdutl, and start etcd on the new directory.
   ko: etcdctl로 스냅샷을 저장하고, etcdutl로 새 디렉터리에 푼 뒤, 그 디렉터리로 etcd를 시작합니다.
@@ -12,9 +12,9 @@ reason:
   ko: 스냅샷은 클러스터 데이터베이스 전체의 사본이므로, 복원하면 그 뒤의 변경은 모두 사라집니다.
   ja: スナップショットはクラスターのデータベース全体のコピーであるため、復元するとそれ以降の変更はすべて失われます。
 keywords:
-  en: backup, snapshot save, snapshot restore, disaster recovery, CKA exam, undo, roll back, restore has no effect, unknown flag --data-dir
-  ko: 백업, backup, restore, snapshot, 복구, 리스토어, 재해 복구, CKA 시험, 되돌리기, 롤백, 복원해도 그대로
-  ja: backup, restore, snapshot, リストア, 復旧, 災害対策, CKA 試験, 元に戻す, ロールバック, 復元が反映されない
+  en: backup, snapshot save, snapshot restore, disaster recovery, CKA exam, roll back the cluster, restore has no effect, unknown flag --data-dir, take a snapshot, scheduled backup, CronJob, restore the whole cluster, etcdutl, Velero, migrate, go back to yesterday's state, how often to back up, snapshot status, snapshot missing hash, skip-hash-check, restore, nightly or daily backup, automate backups, save a copy of etcd, snapshot command, restore procedure, recover the cluster from a snapshot, what a backup contains, backup of a kubeadm cluster
+  ko: 백업, backup, restore, snapshot, 복구, 리스토어, 재해 복구, CKA 시험, 되돌리기, 롤백, 복원해도 그대로, 스냅샷 저장, 클러스터 전체 복원, 백업 받기, 백업 주기, 정기 백업, 스냅샷에 PV 포함
+  ja: backup, restore, snapshot, リストア, 復旧, 災害対策, CKA 試験, 元に戻す, ロールバック, 復元が反映されない, スナップショット 取得, クラスター全体を戻す, 丸ごと戻す, 以前の状態に戻す, バックアップを取る, 定期バックアップ, バックアップから復元, スナップショットにPVは含まれる
 errors:
 - snapshot must be requested to one selected node
 - not empty or could not be read
@@ -36,7 +36,7 @@ scenario:
   - note:
       en: With the API server stopped, restore into a new directory and point etcd's volume at it. The last two flags make clients reload their caches. On a real cluster, follow the full steps below.
       ko: API 서버를 중지한 상태에서 새 디렉터리에 복원하고 etcd의 볼륨 경로를 바꿉니다. 마지막 두 플래그는 클라이언트가 캐시를 다시 읽게 합니다. 실제 클러스터에서는 아래의 전체 절차를 따르세요.
-      ja: APIサーバーを止めた状態で新しいディレクトリに復元し、etcdのボリュームをそこへ向けます。最後の2つのフラグは、クライアントにキャッシュを読み直させます。実際のクラスターでは、後述の手順に従ってください。
+      ja: APIサーバーを止めた状態で新しいディレクトリに復元し、etcdのボリュームのパスをそこに変更します。最後の2つのフラグは、クライアントにキャッシュを読み直させます。実際のクラスターでは、後述の手順に従ってください。
     moves:
     - {fault: crash, member: kube-apiserver}
     - |-

@@ -2,7 +2,7 @@ track: operations
 question:
   en: I deleted something by accident. Can I get it back?
   ko: 실수로 삭제했습니다. 되살릴 수 있나요?
-  ja: 誤って削除してしまいました。元に戻せますか。
+  ja: 誤って削除してしまった。元に戻せる？
 verdict:
   en: Yes, if a snapshot has it, or if etcd has not been compacted since.
   ko: 스냅샷에 들어 있거나 삭제 후 아직 etcd가 컴팩션되지 않았다면 되살릴 수 있습니다.
@@ -12,9 +12,9 @@ reason:
   ko: 삭제해도 이전 값은 기본적으로 5~10분 동안 남으므로, 지금 바로 스냅샷을 저장한 뒤 클러스터 전체를 복원하지 말고 거기서 오브젝트만 내보내세요.
   ja: 削除しても古い値はデフォルトで5〜10分残るため、今すぐスナップショットを保存し、クラスター全体を復元せずに、そこからオブジェクトだけをエクスポートしてください。
 keywords:
-  en: undelete, recover, deleted namespace, deleted secret, accidentally, mistake, restore one object, partial restore, extract from snapshot, export YAML
-  ko: 삭제 취소, 복구, 네임스페이스 삭제, 시크릿 삭제, 실수, 잘못 지움, 일부만 복원, 스냅샷에서 추출, undelete, recover
-  ja: 削除の取り消し, 復旧, 名前空間を削除, Secretを削除, 誤削除, 間違えて消した, 一部だけ復元, スナップショットから抽出, undelete, recover
+  en: undelete, recover, recover a deleted namespace, accidentally deleted a Secret, accidentally, mistake, restore one object, partial restore, extract from snapshot, export YAML, undo kubectl delete, undo a deletion, revert or roll back a delete, bring back, get back, restore a deleted resource, recover deleted Deployment or ConfigMap or PVC, restore a single Secret from a backup, deleted the wrong namespace, wiped, removed, nuked, oops, trash, recycle bin, deleted by mistake, reverse, resurrect, retrieve, I just deleted production, unintentionally deleted, did not mean to delete, lost manifest, uninstalled by mistake, pruned, is it gone forever, fat finger, I deleted a namespace, rollback a delete, overwrote an object, get the previous value back
+  ko: 삭제 취소, 복구, 삭제한 네임스페이스 되살리기, 삭제한 시크릿 복구, 실수, 잘못 지움, 일부만 복원, 스냅샷에서 추출, undelete, recover, 잘못 삭제, 지웠, 날렸, 되돌리기, 삭제한 리소스 복원, 되돌릴, 살리기
+  ja: 削除の取り消し, 復旧, 削除した名前空間を戻す, Secretを誤って削除, 誤削除, 間違えて消した, 一部だけ復元, スナップショットから抽出, undelete, recover, 消してしまった, 間違って削除, 削除したリソースを戻したい, 復活, うっかり, 取り戻す
 scenario:
   world: {members: 1, nodes: 0, controllers: false}
   steps:
@@ -55,10 +55,10 @@ advice:
 
     This brings back objects, not the data in their volumes. A volume with the reclaim policy `Delete` needs its own backup.
   ko: |
-    플레이그라운드에서는 키에서 이름을 검색하고 삭제된 키를 선택한 뒤, *편집기에서 복원하기*와 적용을 차례로 누르세요. 실제 클러스터에서는 다음과 같이 합니다.
+    플레이그라운드에서는 ‘키’ 보기에서 이름을 검색하고 삭제된 키를 선택한 뒤, ‘편집기에서 복원하기’와 ‘적용’을 차례로 누르세요. 실제 클러스터에서는 다음과 같이 합니다.
 
     1. 즉시 `etcdctl snapshot save now.db`를 실행하세요. API 서버의 다음 컴팩션에서 이전 값이 사라질 수 있습니다. 이미 늦었다면 마지막 백업을 사용하세요.
-    2. 플레이그라운드의 스토리지에서 파일을 열고, 키에서 이름을 검색해 오브젝트를 내보내세요. 파일은 내 컴퓨터를 벗어나지 않습니다. 명령을 써도 됩니다.
+    2. 플레이그라운드의 ‘스토리지’ 보기에서 파일을 열고, ‘키’ 보기에서 이름을 검색해 오브젝트를 내보내세요. 파일은 컴퓨터 밖으로 전송되지 않습니다. 명령을 써도 됩니다.
 
            etcdscope inspect now.db --namespace shop --deleted --export shop
 
@@ -67,10 +67,10 @@ advice:
 
     되살아나는 것은 오브젝트이며 볼륨의 데이터는 아닙니다. 반환 정책이 `Delete`인 볼륨은 별도의 백업이 필요합니다.
   ja: |
-    プレイグラウンドでは、キーで名前を検索して削除されたキーを選択し、「エディターで復元する」、「適用」の順に押します。実際のクラスターでは、次のようにします。
+    プレイグラウンドでは、「キー」ビューで名前を検索して削除されたキーを選択し、「エディターで復元する」、「適用」の順に押します。実際のクラスターでは、次のようにします。
 
     1. すぐに`etcdctl snapshot save now.db`を実行してください。APIサーバーの次のコンパクションで古い値が消えることがあります。間に合わなかった場合は、直近のバックアップを使います。
-    2. プレイグラウンドのストレージでファイルを開き、キーで名前を検索して、オブジェクトをエクスポートします。ファイルは手元のコンピューターから出ません。コマンドも使えます。
+    2. プレイグラウンドの「ストレージ」ビューでファイルを開き、「キー」ビューで名前を検索して、オブジェクトをエクスポートします。ファイルは外部に送信されません。コマンドも使えます。
 
            etcdscope inspect now.db --namespace shop --deleted --export shop
 

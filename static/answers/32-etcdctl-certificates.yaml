@@ -2,7 +2,7 @@ track: operations
 question:
   en: Which certificates does etcdctl need, and why does it time out?
   ko: etcdctl에는 어떤 인증서가 필요하고, 왜 타임아웃이 나나요?
-  ja: etcdctlにはどの証明書が必要ですか。なぜタイムアウトしますか。
+  ja: etcdctlに必要な証明書は？タイムアウトするのはなぜ？
 verdict:
   en: "It needs three files: the certificate of etcd's certificate authority (CA), a client certificate signed by it, and the client's key."
   ko: etcd 인증 기관(CA)의 인증서, 그 CA가 서명한 클라이언트 인증서, 클라이언트의 개인 키가 필요합니다.
@@ -12,9 +12,9 @@ reason:
   ko: 빠뜨리면 `context deadline exceeded` 오류가 나지만, 이는 시간 초과라는 뜻일 뿐이어서 etcd가 중단되었거나 느리거나 네트워크가 막혔을 때도 나옵니다.
   ja: 足りないと`context deadline exceeded`になりますが、これは単なる時間切れの意味で、etcdが停止中、遅い、到達できない場合にも出ます。
 keywords:
-  en: etcdctl hangs, cannot connect, access etcd, timeout, TLS, mTLS, SSL, x509, cacert, cert, key, endpoints, pki, where are the certs, path, bad certificate
-  ko: etcdctl 접속 안 됨, 연결 실패, 멈춤, 응답 없음, 시간 초과, TLS, x509, cacert, cert, 인증서 경로, 위치, 옵션
-  ja: etcdctl 接続できない, つながらない, 固まる, 応答がない, TLS, x509, cacert, cert, 証明書の場所, パス, オプション
+  en: etcdctl hangs, cannot connect, access etcd, timeout, TLS, mTLS, SSL, x509, cacert, cert, key, endpoints, pki, where are the certs, path, bad certificate, connect to etcd with etcdctl, etcdctl flags, authenticate, context deadline exceeded, connection refused, port 2379, ETCDCTL_API, unknown authority, handshake, dial tcp 127.0.0.1:2379 connection refused, how to run etcdctl, etcdctl does not work, client certificate required, which cert and key, log in to etcd, exec into the etcd pod, healthcheck-client
+  ko: etcdctl 접속 안 됨, 연결 실패, 멈춤, 응답 없음, 시간 초과, TLS, x509, cacert, cert, 인증서 경로, 위치, 옵션, etcdctl 사용법, etcd 접속
+  ja: etcdctl 接続できない, つながらない, 固まる, 応答がない, TLS, x509, cacert, cert, 証明書の場所, パス, オプション, etcdctlの使い方, etcdに接続
 errors:
 - "Error: context deadline exceeded"
 - "x509: certificate signed by unknown authority"

@@ -2,7 +2,7 @@ track: operations
 question:
   en: How do I renew etcd's expired certificates?
   ko: 만료된 etcd 인증서는 어떻게 갱신하나요?
-  ja: 期限切れのetcdの証明書はどのように更新しますか。
+  ja: 期限切れのetcdの証明書を更新するには？
 verdict:
   en: On each kubeadm control plane node in turn, back up `/etc/kubernetes`, run `kubeadm certs renew all`, and restart the control plane's Pods.
   ko: kubeadm 클러스터라면 컨트롤 플레인 노드마다 차례로 `/etc/kubernetes` 디렉터리를 백업한 뒤 `kubeadm certs renew all` 명령을 실행하고 컨트롤 플레인 파드를 재시작합니다.
@@ -12,7 +12,7 @@ reason:
   ko: 인증서의 기본 유효 기간은 1년이며, 만료되면 새 연결은 실패하지만 데이터는 그대로입니다.
   ja: 証明書の有効期間はデフォルトで1年で、切れると新しい接続は失敗しますが、データは無事です。
 keywords:
-  en: certs, expiry, expiration, renewal, rotate certificates, check-expiration, TLS, SSL, x509, cluster stopped working after a year, apiserver-etcd-client
+  en: certs, expiry, expiration, renewal, rotate certificates, check-expiration, TLS, SSL, x509, cluster stopped working after a year, apiserver-etcd-client, certificate expired, kubeadm certs renew, regenerate, validity, no longer valid, rotate peer or server certificates, certs about to expire, how long are certificates valid, extend, reissue, 365 days
   ko: 인증서 만료, 유효 기간, 연장, 재발급, 인증서 교체, 1년 뒤 접속 안 됨, certificate, renew, TLS, x509
   ja: 証明書の有効期限, 失効, 延長, 再発行, 1年後に接続できない, certificate, renew, TLS, x509
 errors:

@@ -2,7 +2,7 @@ track: operations
 question:
   en: How do I fix “database space exceeded”? Compact or defragment?
   ko: ‘database space exceeded’는 컴팩션과 조각 모음 중 무엇으로 해결하나요?
-  ja: 「database space exceeded」はコンパクションとデフラグのどちらで直しますか。
+  ja: 「database space exceeded」はコンパクションとデフラグのどちらで直す？
 verdict:
   en: "Both: after a backup, compact, then defragment, then disarm the alarm."
   ko: 둘 다 필요하며, 백업한 뒤 컴팩션, 조각 모음, 알람 해제 순서로 실행합니다.
@@ -12,9 +12,9 @@ reason:
   ko: etcd의 데이터베이스 파일이 쿼터(기본 2 GiB)에 도달해, 읽기와 삭제만 허용하는 알람이 발생한 상태입니다.
   ja: etcdのデータベースファイルがクォータ(デフォルトは2 GiB)に達し、読み込みと削除だけを許可するアラームが発生しています。
 keywords:
-  en: etcd full, out of space, NOSPACE, db size keeps growing, too big, deleted data but the file does not shrink, reclaim disk space, read-only, cannot create anything, compaction vs defrag, quota-backend-bytes, 2GB, 8GB
-  ko: etcd 용량 초과, 가득 참, 꽉 참, 공간 부족, DB 크기 줄이기, 데이터를 삭제해도 파일 크기가 줄지 않음, 지워도 용량 그대로, 계속 커짐, 쓰기 안 됨, 압축, 디프래그, 단편화, compaction, defrag, NOSPACE
-  ja: etcd 容量不足, 容量超過, いっぱい, 満杯, 肥大化, DBサイズ 減らない, データを削除してもファイルが小さくならない, 書き込めない, 圧縮, 断片化, compaction, defrag, NOSPACE
+  en: etcd full, out of space, NOSPACE, db size keeps growing, too big, deleted data but the file does not shrink, reclaim disk space, read-only, cannot create anything, compaction vs defrag, quota-backend-bytes, 2GB, 8GB, defrag, defragmentation, compaction, database size, huge, bloated, increase quota, shrink or reduce the database, free up space, clean up, disk full, storage limit, clear or disarm alarm, writes rejected, make the database smaller, quota exceeded, maximum database size, fragmentation, auto-compaction, why is etcd so big, size on disk does not go down, database file grows, reached the limit, no space left, stuck in read-only mode, purge old revisions, what is compaction, how often to defragment, database is too large, disk usage keeps growing
+  ko: etcd 용량 초과, 가득 참, 꽉 참, 공간 부족, DB 크기 줄이기, 데이터를 삭제해도 파일 크기가 줄지 않음, 지워도 용량 그대로, 계속 커짐, 쓰기 안 됨, 압축, 디프래그, 단편화, compaction, defrag, NOSPACE, 용량 늘리기, 쿼터, 조각 모음, 사이즈 늘어남, 디스크 사용량, 용량 줄이기
+  ja: etcd 容量不足, 容量超過, いっぱい, 満杯, 肥大化, DBサイズ 減らない, データを削除してもファイルが小さくならない, 書き込めない, 圧縮, 断片化, compaction, defrag, NOSPACE, クォータ, 容量を減らす, サイズが増え続ける, ディスク使用量, 容量オーバー, ディスクが足りない
 errors:
 - "mvcc: database space exceeded"
 - "alarm:NOSPACE"
@@ -44,7 +44,7 @@ scenario:
   - note:
       en: etcd keeps old values, even those of deleted keys. A compaction discards that history for good. It frees space inside the file, but does not shrink it.
       ko: etcd는 삭제된 키의 값까지 이전 값을 보관합니다. 컴팩션은 이 이력을 영구히 버립니다. 파일 안에 빈 공간이 생기지만 파일 크기는 줄지 않습니다.
-      ja: etcdは、削除されたキーの分も含めて古い値を残します。コンパクションは、この履歴を完全に捨てます。ファイル内に空きはできますが、ファイルは縮みません。
+      ja: etcdは、削除されたキーの分も含めて古い値を残します。コンパクションは、この履歴を完全に破棄します。ファイル内に空きはできますが、ファイルは縮みません。
     moves:
     - rev=$(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
     - etcdctl compact --physical $rev

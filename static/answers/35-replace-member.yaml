@@ -2,7 +2,7 @@ track: operations
 question:
   en: "How do I replace a failed etcd member: add or remove first?"
   ko: 고장 난 etcd 멤버를 교체할 때 추가와 제거 중 무엇이 먼저인가요?
-  ja: 故障したetcdメンバーの交換は、追加と削除のどちらが先ですか。
+  ja: 故障したetcdメンバーの交換は、追加と削除のどちらが先？
 verdict:
   en: After a backup, remove the failed member first, then add one with an empty data directory.
   ko: 백업을 해 두고 고장 난 멤버를 먼저 제거한 뒤, 데이터 디렉터리가 빈 새 멤버를 추가합니다.
@@ -12,9 +12,9 @@ reason:
   ko: etcd는 고장 난 것까지 센 전체 서버(멤버)의 과반수가 필요하므로, 네 번째를 먼저 추가하면 2개만 실행 중인데 3개가 필요해집니다.
   ja: etcdには故障中も含めた全サーバー(メンバー)の過半数が必要なため、先に4台目を足すと、稼働は2台なのに3台が必要になります。
 keywords:
-  en: dead node, broken master, swap, rebuild control plane node, rejoin, kubeadm join fails, member add, member remove, learner, promote, lost disk
-  ko: 죽은 노드 교체, 마스터 노드 장애, 컨트롤 플레인 재구성, 재가입, 다시 조인, 멤버 삭제, 러너, learner, member add, member remove
-  ja: 壊れたノード, マスター 入れ替え, 置き換え, リプレース, コントロールプレーン 再構築, 再参加, ラーナー, learner, member add, member remove
+  en: dead node, broken master, swap, rebuild control plane node, rejoin, kubeadm join fails, member add, member remove, learner, promote, lost disk, one member died, add a new member, remove a member, replace a node, re-add, decommission, scale, hardware failure, re-configuration failed due to not enough started members, check-etcd fails, stale member, tocommit is out of range, health check for peer could not connect, move a member to a new server, add a node to etcd, grow or shrink the cluster, faulty member, member with a corrupt disk, kick out, remove before add
+  ko: 죽은 노드 교체, 마스터 노드 장애, 컨트롤 플레인 재구성, 재가입, 다시 조인, 멤버 삭제, 러너, learner, member add, member remove, 멤버 추가, 노드 추가, 멤버 제거, 노드 바꾸기, 죽은 멤버 빼기, 새 멤버 넣기
+  ja: 壊れたノード, マスター 入れ替え, 置き換え, リプレース, コントロールプレーン 再構築, 再参加, ラーナー, learner, member add, member remove, メンバー追加, ノード追加, メンバー削除, ノード交換
 errors:
 - "etcdserver: unhealthy cluster"
 - has already been bootstrapped
@@ -67,7 +67,7 @@ advice:
     On a fresh node, `kubeadm join --control-plane` does steps 3 and 4. With external etcd, update the API servers' `--etcd-servers` if the address changed.
   ko: |
     1. [스냅샷을 저장하고](answer:backup-and-restore) 나머지 멤버가 정상인지 확인하세요. 과반수가 남아 있지 않다면 [클러스터를 복구해야](answer:quorum-lost) 합니다.
-    2. 고장 난 멤버를 중지하고 제거한 뒤 데이터 디렉터리를 다른 곳으로 옮기세요. 제거는 되돌릴 수 없으며, 그 디렉터리로는 다시 참여하지 못합니다. 제거하지 않고 디렉터리만 비워도 참여하지 못합니다.
+    2. 고장 난 멤버를 중지하고 제거한 뒤 데이터 디렉터리를 다른 곳으로 옮기세요. 제거는 되돌릴 수 없으며, 그 디렉터리로는 다시 합류하지 못합니다. 제거하지 않고 디렉터리만 비워도 합류하지 못합니다.
     3. 새 멤버를 추가하세요. `--learner` 플래그를 붙이면 아직 과반수 계산에 들어가지 않아 더 안전합니다. `member add` 명령이 출력한 값대로 플래그를 설정해 시작하세요.
     4. `learner` 멤버가 데이터를 다 받으면 그 ID로 `etcdctl member promote` 명령을 실행하세요.
 

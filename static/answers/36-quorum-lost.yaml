@@ -2,7 +2,7 @@ track: operations
 question:
   en: Two of three etcd members are gone for good. What now?
   ko: etcd 멤버 3개 중 2개를 완전히 잃었다면 어떻게 하나요?
-  ja: etcdのメンバー3台中2台を完全に失ったら、どうすればよいですか。
+  ja: etcdのメンバー3台中2台を完全に失ったらどうする？
 verdict:
   en: Back up the survivor's data, then build a new etcd cluster from it, or from an earlier backup.
   ko: 남은 멤버의 데이터를 백업한 뒤, 그 데이터나 기존 백업으로 새 etcd 클러스터를 만듭니다.
@@ -12,9 +12,9 @@ reason:
   ko: 모든 변경에는 쿼럼, 즉 etcd 서버(멤버)의 과반수가 필요하므로 잃은 멤버를 제거할 수도 없습니다.
   ja: どの変更にもクォーラム、つまりetcdサーバー(メンバー)の過半数が必要なため、失ったメンバーの削除もできません。
 keywords:
-  en: quorum lost, quorum loss, recover, majority failure, 2 of 3 masters died, only one node left, force-new-cluster, no leader, disaster recovery, member remove hangs
-  ko: 쿼럼 상실, 쿼럼 깨짐, 정족수, 과반수 장애, 마스터 3대 중 2대 죽음, 한 대만 남음, 리더 없음, 복구, quorum, force-new-cluster
-  ja: クォーラム喪失, 定足数, 過半数 障害, マスター2台 故障, 1台だけ残った, リーダー不在, 復旧, quorum, force-new-cluster
+  en: quorum lost, quorum loss, recover, majority failure, 2 of 3 masters died, only one node left, force-new-cluster, no leader, disaster recovery, member remove hangs, lost 2 of 3 members, two members down, recover from a single surviving member, most members dead, restore quorum, permanently, lost two control plane nodes, no quorum how to fix, cannot elect a leader, majority is gone, two masters destroyed, last remaining node, bring the cluster back from one member, regain quorum
+  ko: 쿼럼 상실, 쿼럼 깨짐, 정족수, 과반수 장애, 마스터 3대 중 2대 죽음, 한 대만 남음, 리더 없음, 복구, quorum, force-new-cluster, 쿼럼 복구, 쿼럼이 깨졌, 두 대 고장, 과반수 잃음, 3대 중 2대 고장
+  ja: クォーラム喪失, 定足数, 過半数 障害, マスター2台 故障, 1台だけ残った, リーダー不在, 復旧, quorum, force-new-cluster, クォーラムを失った, クォーラム 復旧, 2台故障, 過半数を失った, 3台のうち2台が壊れた
 errors:
 - "etcdserver: no leader"
 - failed to publish local member to cluster through raft

@@ -2,7 +2,7 @@ track: operations
 question:
   en: etcd won't start after a power cut. What are wal and snap?
   ko: 정전 후 etcd가 시작되지 않습니다. wal과 snap은 무엇인가요?
-  ja: 停電後にetcdが起動しません。walとsnapとは何ですか。
+  ja: 停電後にetcdが起動しない。walとsnapとは？
 verdict:
   en: "They are your data, so do not delete them: `wal` logs recent changes, and `snap/db` is the database."
   ko: "`wal` 디렉터리는 최근 변경의 로그이고 `snap/db` 파일은 데이터베이스이므로, 지우면 안 됩니다."
@@ -12,9 +12,9 @@ reason:
   ko: etcd는 보통 로그를 다시 반영해 스스로 복구하지만, 어느 한쪽이 손상되면 다른 서버(멤버)나 백업의 데이터가 필요합니다.
   ja: etcdは通常ログを反映し直して回復しますが、どちらかが壊れると、ほかのサーバー(メンバー)かバックアップのデータが必要です。
 keywords:
-  en: power outage, power loss, unclean shutdown, reboot, corrupt, corruption, panic, CrashLoopBackOff, write-ahead log, data directory, /var/lib/etcd, can I delete wal files, bbolt
-  ko: 전원 차단, 비정상 종료, 재부팅 후 안 뜸, 기동 실패, 파일 손상, DB 깨짐, 패닉, 데이터 디렉터리, WAL 파일 삭제, bbolt
-  ja: 電源断, 強制終了, 再起動後に立ち上がらない, ファイル破損, DBが壊れた, パニック, データディレクトリ, WALファイル 削除, bbolt
+  en: power outage, power loss, unclean shutdown, reboot, corrupt, corruption, panic, CrashLoopBackOff, write-ahead log, data directory, /var/lib/etcd, can I delete wal files, bbolt, etcd does not start, fails to start, crash loop, blackout, corrupted data, files on disk, WAL files, snap directory, max entry size limit exceeded, unexpected EOF, invalid database, VM hard reset, will not come up after a reboot or crash, server lost power, not booting, damaged database file, what is the WAL, member directory contents, WAL directory is large
+  ko: 전원 차단, 비정상 종료, 재부팅 후 안 뜸, 기동 실패, 파일 손상, DB 깨짐, 패닉, 데이터 디렉터리, WAL 파일 삭제, bbolt, etcd 시작 안 됨, 서버 재부팅 후 안 켜짐, 안 올라옴, 전원 꺼짐
+  ja: 電源断, 強制終了, 再起動後に立ち上がらない, ファイル破損, DBが壊れた, パニック, データディレクトリ, WALファイル 削除, bbolt, etcdが起動しない, 再起動したら起動しない, 電源が落ちた
 errors:
 - "walpb: crc mismatch"
 - failed to recover v3 backend from snapshot
@@ -105,7 +105,7 @@ advice:
     - 壊れたのがログだけなら、`--skip-hash-check`を付けて、`snap/db`のコピーをそのスナップショットとして使えます。一部のメンバーだけでなく、必ずクラスター全体を復元します。ログにしかなかった変更は失われます。
 
     その後、ディスクやハイパーバイザーが、揮発性キャッシュにしかない書き込みを完了と報告していないか確認してください。
-lesson: dead-member
+lesson: replace-member
 recaps: [pages]
 related: [replace-member, backup-and-restore, quorum-lost]
 upstream:

@@ -2,18 +2,18 @@ track: operations
 question:
   en: What does “cluster ID mismatch” mean?
   ko: ‘cluster ID mismatch’는 무슨 뜻인가요?
-  ja: 「cluster ID mismatch」とはどういう意味ですか。
+  ja: 「cluster ID mismatch」の意味は？
 verdict:
   en: Two etcd servers (members) belong to different clusters, so they reject each other's messages.
   ko: 두 etcd 서버(멤버)가 서로 다른 클러스터에 속해 있어서 상대의 메시지를 거부한다는 뜻입니다.
   ja: 2台のetcdサーバー(メンバー)が別々のクラスターに属しているため、互いのメッセージを拒否しています。
 reason:
   en: Usually one of them founded a new cluster instead of joining, was restored alone, or is left over from an old cluster.
-  ko: 대개 한쪽이 기존 클러스터에 참여하지 않고 새 클러스터를 만들었거나, 혼자 복원되었거나, 예전 클러스터에서 남은 멤버입니다.
-  ja: 多くの場合、一方が参加する代わりに新しいクラスターを作ったか、1台だけ復元されたか、古いクラスターの残りです。
+  ko: 대개 한쪽이 기존 클러스터에 합류하지 않고 새 클러스터를 만들었거나, 혼자 복원되었거나, 예전 클러스터에서 남은 멤버입니다.
+  ja: 多くの場合、一方が参加する代わりに新しいクラスターを作ったか、1台だけ復元されたか、古いクラスターから残ったメンバーです。
 keywords:
-  en: member cannot join, different cluster id, request ignored, initial-cluster-state existing, initial-cluster-token, wiped data directory, reinstalled node, restored only one member
-  ko: 클러스터 ID 불일치, 아이디 다름, 멤버 조인 실패, 합류 안 됨, 재설치, 데이터 디렉터리 삭제, initial-cluster-state
+  en: member cannot join, different cluster id, request ignored, initial-cluster-state existing, initial-cluster-token, wiped data directory, reinstalled node, restored only one member, new member rejected, wrong cluster ID, cluster IDs do not match, joined the wrong cluster, peers reject each other
+  ko: 클러스터 ID 불일치, 아이디 다름, 멤버 조인 실패, 합류 안 됨, 재설치, 데이터 디렉터리 삭제, initial-cluster-state, 클러스터 ID가 다름
   ja: クラスターID 不一致, ミスマッチ, IDが違う, メンバーが参加できない, 再インストール, データディレクトリ 削除, initial-cluster-state
 errors:
 - cluster ID mismatch

@@ -2,19 +2,19 @@ track: operations
 question:
   en: Why does etcd log “took too long”, and why does the disk matter?
   ko: etcd 로그에 ‘took too long’이 왜 나오고, 디스크는 왜 중요한가요?
-  ja: etcdが「took too long」と出すのはなぜですか。ディスクと関係がありますか。
+  ja: etcdのログに「took too long」と出るのはなぜ？ディスクとの関係は？
 verdict:
   en: A request took over 100 ms, most often because the disk is slow.
   ko: 요청 처리에 100 ms 넘게 걸렸다는 뜻이며, 가장 흔한 원인은 느린 디스크입니다.
   ja: リクエストの処理が100 msを超えたという警告で、最も多い原因は遅いディスクです。
 reason:
   en: etcd acknowledges a write only after a majority of its servers has flushed it to disk (fsync), and reads can wait behind it.
-  ko: etcd는 서버의 과반수가 디스크에 동기화(fsync)한 뒤에야 쓰기에 응답하며, 읽기도 그 뒤에서 기다릴 수 있습니다.
-  ja: etcdはサーバーの過半数がディスクに同期(fsync)してから書き込みに応答し、読み込みもその後ろで待たされることがあります。
+  ko: etcd는 서버의 과반수가 디스크에 동기화(fsync)한 뒤에야 쓰기에 응답하며, 그동안 읽기도 대기할 수 있습니다.
+  ja: etcdはサーバーの過半数がディスクに同期(fsync)してから書き込みに応答し、その間は読み込みも待たされることがあります。
 keywords:
-  en: etcd slow, kubectl slow, high latency, performance, slow disk, SSD, HDD, NVMe, SD card, IOPS, fsync, fio, read-only range, overloaded, frequent leader changes
-  ko: etcd 느림, 느려요, kubectl 느림, 지연, 레이턴시, 성능, 디스크 속도, 과부하, 잦은 리더 변경, SSD, HDD, IOPS, fsync
-  ja: etcd 遅い, 重い, kubectl 遅い, 遅延, レイテンシー, 性能, パフォーマンス, 過負荷, 頻繁なリーダー交代, SSD, HDD, IOPS, fsync
+  en: etcd slow, kubectl slow, high latency, performance, slow disk, SSD, HDD, NVMe, SD card, IOPS, fsync, fio, read-only range, overloaded, frequent leader changes, API server slow, sluggish, slow writes, disk requirements, disk latency, WAL fsync duration, backend commit duration, speed up, benchmark, NFS, EBS, heartbeat warning, sync duration, server is likely overloaded, slow requests, slow storage, I/O, failed to send out heartbeat on time, etcdHighFsyncDurations, etcdHighCommitDurations, Raspberry Pi, spinning disk, cloud volume, how fast must the disk be, laggy, requests take seconds, latency spikes, p99, disk contention, noisy neighbor, hardware, performance tuning
+  ko: etcd 느림, 느려요, kubectl 느림, 지연, 레이턴시, 성능, 디스크 속도, 과부하, 잦은 리더 변경, SSD, HDD, IOPS, fsync, 느립니다, 느린, 디스크가 느리면, 응답이 느림, 디스크 성능
+  ja: etcd 遅い, 重い, kubectl 遅い, 遅延, レイテンシー, 性能, パフォーマンス, 過負荷, 頻繁なリーダー交代, SSD, HDD, IOPS, fsync, レスポンスが遅い, ディスク性能
 errors:
 - apply request took too long
 - slow fdatasync
@@ -73,7 +73,7 @@ advice:
     - `etcd_disk_wal_fsync_duration_seconds`: 10 ms 미만이어야 합니다.
     - `etcd_disk_backend_commit_duration_seconds`: 25 ms 미만이어야 합니다.
 
-    이보다 높으면 etcd 전용 SSD를 마련하세요. 처리량보다 지연 시간이 중요합니다. 디스크가 멈칫하면 쓰기 순서를 정하는 서버인 리더의 하트비트도 늦어져 [리더 선출이 일어날](answer:leader-failure) 수 있습니다.
+    이보다 높으면 etcd 전용 SSD를 마련하세요. 처리량보다 지연 시간이 중요합니다. 디스크가 잠시 지연되면 리더(쓰기 순서를 정하는 서버)의 하트비트도 늦어져 [리더 선출이 일어날](answer:leader-failure) 수 있습니다.
 
     디스크가 빠르다면 CPU 부족, 서버 간 네트워크 지연, 많은 키를 읽는 요청을 살펴보세요. 어떤 키인지는 경고의 `request` 필드에 나옵니다.
   ja: |
@@ -82,7 +82,7 @@ advice:
     - `etcd_disk_wal_fsync_duration_seconds`: 10 ms未満が目安です。
     - `etcd_disk_backend_commit_duration_seconds`: 25 ms未満が目安です。
 
-    これを超えるなら、etcd専用のSSDを用意します。スループットよりレイテンシーが重要です。ディスクが滞ると、書き込みの順序を決めるサーバーであるリーダーのハートビートも遅れ、[リーダー選出が起きる](answer:leader-failure)ことがあります。
+    これを超えるなら、etcd専用のSSDを用意します。スループットよりレイテンシーが重要です。ディスクが滞ると、リーダー(書き込みの順序を決めるサーバー)のハートビートも遅れ、[リーダー選出が起きる](answer:leader-failure)ことがあります。
 
     ディスクが速い場合は、CPU不足、サーバー間のネットワーク遅延、大量のキーの読み込みを疑います。対象のキーは、警告の`request`フィールドで分かります。
 lesson: slow-disk

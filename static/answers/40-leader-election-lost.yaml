@@ -2,7 +2,7 @@ track: operations
 question:
   en: Why do the scheduler and controllers exit with “leaderelection lost”?
   ko: 스케줄러와 컨트롤러가 왜 ‘leaderelection lost’로 종료되나요?
-  ja: スケジューラーやコントローラーが「leaderelection lost」で終了するのはなぜですか。
+  ja: スケジューラーやコントローラーが「leaderelection lost」で終了するのはなぜ？
 verdict:
   en: They could not renew their Lease for 10 seconds, usually because etcd or kube-apiserver was slow or down.
   ko: 리스(Lease)를 10초 동안 갱신하지 못했기 때문이며, 대개 etcd나 kube-apiserver가 느리거나 중단된 탓입니다.
@@ -12,9 +12,9 @@ reason:
   ko: 리스는 하나뿐인 활성 인스턴스를 기록하는 오브젝트이며, 그 인스턴스는 다른 인스턴스와 동시에 동작하지 않도록 스스로 종료합니다.
   ja: Leaseは唯一のアクティブなインスタンスを記録するオブジェクトで、そのインスタンスは、後任と同時に動かないよう自ら終了します。
 keywords:
-  en: kube-scheduler, kube-controller-manager, controller manager keeps restarting, CrashLoopBackOff, high restart count, operator crashes, controller-runtime, leader election, lease renewal, lock, renew deadline
-  ko: kube-scheduler, kube-controller-manager, 컨트롤러 매니저 계속 재시작, 재시작 반복, 자꾸 죽음, CrashLoopBackOff, 오퍼레이터, 리더 선출 실패, 리스 갱신 실패, leader election
-  ja: kube-scheduler, kube-controller-manager, コントローラーマネージャー 再起動を繰り返す, 頻繁に落ちる, CrashLoopBackOff, オペレーター, リーダー選出 失敗, リース 更新 失敗, leader election
+  en: kube-scheduler, kube-controller-manager, controller manager keeps restarting, CrashLoopBackOff, high restart count, operator crashes, controller-runtime, leader election, lease renewal, lock, renew deadline, scheduler keeps restarting, lost its lease, failed to update lock, controller manager crashes, scheduler or controller manager exits, control plane pods restart, lease expired, lost leadership of an operator
+  ko: kube-scheduler, kube-controller-manager, 컨트롤러 매니저 계속 재시작, 재시작 반복, 자꾸 죽음, CrashLoopBackOff, 오퍼레이터, 리더 선출 실패, 리스 갱신 실패, leader election, 컨트롤러 매니저 죽음, 스케줄러 재시작
+  ja: kube-scheduler, kube-controller-manager, コントローラーマネージャー 再起動を繰り返す, 頻繁に落ちる, CrashLoopBackOff, オペレーター, リーダー選出 失敗, リース 更新 失敗, leader election, スケジューラー 再起動
 errors:
 - leaderelection lost
 - leader election lost

@@ -2,7 +2,7 @@ track: operations
 question:
   en: How do I check whether etcd is healthy?
   ko: etcd가 정상인지 어떻게 확인하나요?
-  ja: etcdが正常かどうかは、どう確認しますか。
+  ja: etcdが正常かどうかを確認するには？
 verdict:
   en: Run `etcdctl endpoint health --cluster`.
   ko: "`etcdctl endpoint health --cluster` 명령을 실행합니다."
@@ -12,9 +12,9 @@ reason:
   ko: etcd 서버마다 응답하는지, 과반수와 통신할 수 있는지, 알람이 없는지 검사합니다.
   ja: etcdの各サーバーが応答すること、過半数と通信できること、アラームがないことを検査します。
 keywords:
-  en: health check, healthcheck, unhealthy, is etcd up, running, working, alive, endpoint status, monitoring, liveness, readiness probe, livez, readyz, healthz
-  ko: 헬스 체크, 헬스체크, 상태 확인, 상태 점검, 정상 동작, 비정상, 살아 있는지, 잘 돌아가는지, 모니터링, 프로브
-  ja: ヘルスチェック, 状態確認, 正常性, 健全性, 死活監視, 稼働状況, 動作確認, 異常, モニタリング, プローブ
+  en: health check, healthcheck, unhealthy, is etcd up, running, working, alive, endpoint status, monitoring, liveness, readiness probe, livez, readyz, healthz, cluster status, member list, metrics, Prometheus, alerts, diagnose, troubleshoot, is etcd broken, test etcd, verify etcd is working, is etcd OK, see the state of members, are all members up, list members, sanity check, dashboard, which metrics to watch
+  ko: 헬스 체크, 헬스체크, 상태 확인, 상태 점검, 정상 동작, 비정상, 살아 있는지, 잘 돌아가는지, 모니터링, 프로브, 멤버 목록, 멤버 상태, 상태 보는 명령어
+  ja: ヘルスチェック, 状態確認, 正常性, 健全性, 死活監視, 稼働状況, 動作確認, 異常, モニタリング, プローブ, 生きているか, 調べる, メンバー一覧, メンバーの状態, 状態を見るコマンド
 errors:
 - "is unhealthy: failed to commit proposal"
 - "Error: unhealthy cluster"

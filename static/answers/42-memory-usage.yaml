@@ -2,7 +2,7 @@ track: operations
 question:
   en: Why does etcd use so much memory?
   ko: etcd는 왜 메모리를 많이 사용하나요?
-  ja: etcdのメモリ使用量が多いのはなぜですか。
+  ja: etcdのメモリ使用量が多いのはなぜ？
 verdict:
   en: etcd maps its whole database file into memory, and that file holds old versions as well as your current data.
   ko: etcd는 데이터베이스 파일 전체를 메모리에 매핑하는데, 이 파일에는 현재 데이터뿐 아니라 이전 버전도 들어 있기 때문입니다.
@@ -10,9 +10,9 @@ verdict:
 reason:
   en: It also needs memory for an index of all keys, its latest writes, its watchers, and every response that it is building.
   ko: 모든 키의 인덱스, 최근의 쓰기, 워처, 작성 중인 응답에도 메모리가 필요합니다.
-  ja: さらに、全キーのインデックス、直近の書き込み、watcher、作成中のレスポンスにもメモリが必要です。
+  ja: さらに、全キーのインデックス、直近の書き込み、watcher、作成中の応答にもメモリが必要です。
 keywords:
-  en: high memory usage, consumption, how much RAM, RSS, memory leak, spike, keeps growing, out of memory, OOM, OOMKilled, memory limit, mmap, page cache, heap
+  en: high memory usage, consumption, how much RAM, RSS, memory leak, spike, keeps growing, out of memory, OOM, OOMKilled, memory limit, mmap, page cache, heap, eats memory, reduce memory, memory requirements, resource usage, OOM killed, memory hungry, gigabytes of RAM, memory footprint, memory pressure, memory does not go down, gigs, GB of memory, process size
   ko: 메모리 사용량 높음, 점유율, 메모리 부족, 누수, 급증, 계속 증가, 많이 먹음, 램, 페이지 캐시, 힙
   ja: メモリー, メモリ消費, 使用率が高い, メモリ不足, メモリリーク, 急増, 増え続ける, メモリを食う, ページキャッシュ, ヒープ
 scenario:
@@ -30,7 +30,7 @@ scenario:
   - note:
       en: Compaction permanently discards the old versions, and defragmentation shrinks the file. There is now much less to map.
       ko: 컴팩션으로 이전 버전을 영구히 버리고, 조각 모음으로 파일을 줄입니다. 매핑할 양이 크게 줄었습니다.
-      ja: コンパクションで古いバージョンを完全に捨て、デフラグでファイルを縮めます。マップする量が大きく減りました。
+      ja: コンパクションで古いバージョンを完全に破棄し、デフラグでファイルを縮めます。マップする量が大きく減りました。
     moves:
     - etcdctl compact --physical 31
     - etcdctl defrag

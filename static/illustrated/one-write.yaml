@@ -1,16 +1,16 @@
 # The article "One write, illustrated". docs/ANSWERS.md describes its fields.
 summary:
   en: Follow the password `hunter2` from a manifest to three disks, and back.
-  ko: 비밀번호 `hunter2`를 따라 매니페스트에서 디스크 3개까지 갔다가 돌아옵니다.
-  ja: パスワード`hunter2`を、マニフェストから3台のディスクまで追い、また読み戻します。
+  ko: 매니페스트에 적은 비밀번호 `hunter2`가 디스크 3개에 저장되고 다시 읽히기까지의 과정을 따라갑니다.
+  ja: マニフェストに書いたパスワード`hunter2`が、3台のディスクに保存され、再び読み込まれるまでを追います。
 keywords:
-  en: article, illustrated, write path, overview, step by step, phases, password on disk
+  en: article, illustrated, write path, overview, step by step, phases
   ko: 글, 그림, 도해, 쓰기 경로, 전체 흐름
   ja: 記事, 図解, 書き込みの経路, 全体の流れ
 intro:
   en: Kubernetes keeps every object in a database called etcd, which runs on three machines here. We apply this Secret. Its manifest spells the password in base64, an encoding that anyone can reverse. Every copy is marked, in either spelling.
-  ko: 쿠버네티스는 모든 오브젝트를 etcd라는 데이터베이스에 보관하며, 여기서는 etcd가 머신 3대에서 실행됩니다. 이 시크릿을 적용해 보겠습니다. 매니페스트에는 비밀번호가 누구나 되돌릴 수 있는 인코딩인 base64로 적혀 있습니다. 어느 표기든 모든 사본을 강조해 표시합니다.
-  ja: Kubernetesはすべてのオブジェクトをetcdというデータベースに保存します。ここではetcdが3台のマシンで動いています。このSecretを適用してみます。マニフェストのパスワードは、誰でも元に戻せるエンコードであるbase64で書かれています。どちらの表記でも、すべてのコピーに印を付けています。
+  ko: 쿠버네티스는 모든 오브젝트를 etcd라는 데이터베이스에 보관하며, 여기서는 etcd가 머신 3대에서 실행됩니다. 이 시크릿을 적용해 보겠습니다. 매니페스트에는 비밀번호가 누구나 되돌릴 수 있는 인코딩인 base64로 적혀 있습니다. 비밀번호가 나오는 곳은 평문이든 base64이든 모두 강조했습니다.
+  ja: Kubernetesはすべてのオブジェクトをetcdというデータベースに保存します。ここではetcdが3台のマシンで動いています。このSecretを適用してみます。マニフェストのパスワードは、base64で書かれています。base64は、誰でも元に戻せるエンコード方式です。パスワードが現れる箇所には、平文でもbase64でも印を付けています。
 
 value: hunter2
 scenario:
@@ -49,84 +49,84 @@ encryption: |
 sections:
 - id: request
   until: {evidence: {phase: request}}
-  title: {en: It is sent, ko: 전송합니다, ja: 送信する}
+  title: {en: It is sent, ko: 요청 보내기, ja: リクエストを送る}
   text:
     en: kubectl turns the YAML into JSON, and sends it to the API server, the only part of Kubernetes that talks to etcd. kubectl also adds the whole manifest as an annotation, to compare with at the next apply. So the password is already there twice.
     ko: kubectl은 YAML을 JSON으로 바꿔 API 서버에 보냅니다. 쿠버네티스에서 etcd와 통신하는 것은 API 서버뿐입니다. 이때 kubectl이 다음 적용에서 비교하려고 매니페스트 전체를 어노테이션으로 덧붙이므로, 비밀번호는 벌써 두 번 들어 있습니다.
     ja: kubectlはYAMLをJSONに変換し、Kubernetesの中で唯一etcdと通信するAPIサーバーに送ります。kubectlは次回の適用で比較するため、マニフェスト全体もアノテーションとして付けます。そのため、パスワードはこの時点ですでに2か所にあります。
 - id: admission
   until: {evidence: {phase: admission}}
-  title: {en: It is completed and checked, ko: 채우고 검사합니다, ja: 補完して検証する}
+  title: {en: It is completed and checked, ko: 빈 값 채우고 검증하기, ja: 補完して検証する}
   text:
     en: The API server fills in what you left out, such as the Secret's type, a unique ID and the time. Then it validates the object. One that fails here never reaches etcd.
     ko: API 서버는 시크릿의 타입, 고유 ID, 시각처럼 적지 않은 값을 채웁니다. 그런 다음 오브젝트를 검증합니다. 여기서 실패한 오브젝트는 etcd에 도달하지 않습니다.
     ja: APIサーバーは、Secretのタイプ、一意のID、時刻など、書かれていない値を補います。次にオブジェクトを検証します。ここで失敗したオブジェクトはetcdに届きません。
 - id: key
   until: {evidence: {phase: key}}
-  title: {en: It gets a key, ko: 키를 정합니다, ja: キーを決める}
+  title: {en: It gets a key, ko: 키 정하기, ja: キーを決める}
   text:
     en: "etcd has no tables: it stores each value under a name, called a key. The API server builds that key from the resource, the namespace and the object's name."
     ko: etcd에는 테이블이 없고, 값마다 키라는 이름을 붙여 저장합니다. API 서버는 리소스, 네임스페이스, 오브젝트 이름으로 이 키를 만듭니다.
     ja: etcdにはテーブルがなく、値をキーと呼ばれる名前で保存します。APIサーバーは、リソース、名前空間、オブジェクトの名前からこのキーを作ります。
 - id: encode
   until: {evidence: {phase: encode}}
-  title: {en: It becomes bytes, ko: 바이트로 바꿉니다, ja: バイト列にする}
+  title: {en: It becomes bytes, ko: 바이트로 바꾸기, ja: バイト列にする}
   text:
     en: The object is encoded as protobuf, a compact format in which field names become numbers. Your password is there as it is, not as base64. kubectl's annotation still holds the second copy.
-    ko: 오브젝트는 필드 이름을 번호로 바꾸는 간결한 형식인 protobuf로 인코딩됩니다. 비밀번호는 base64가 아니라 원래 값 그대로 들어갑니다. kubectl의 어노테이션에는 두 번째 사본이 남아 있습니다.
-    ja: オブジェクトは、フィールド名を番号に置き換える小さな形式であるprotobufでエンコードされます。パスワードはbase64ではなく、そのまま入ります。kubectlのアノテーションには2つ目のコピーが残っています。
+    ko: 오브젝트는 protobuf로 인코딩됩니다. 필드 이름을 번호로 바꿔 크기를 줄이는 형식입니다. 비밀번호는 base64가 아니라 원래 값 그대로 들어갑니다. kubectl의 어노테이션에는 두 번째 사본이 남아 있습니다.
+    ja: オブジェクトはprotobufでエンコードされます。フィールド名を番号に置き換える、コンパクトな形式です。パスワードはbase64ではなく、そのまま入ります。kubectlのアノテーションには2つ目のコピーが残っています。
 - id: encrypt
   until: {evidence: {phase: encrypt}}
-  title: {en: It can be encrypted, ko: 암호화할 수 있습니다, ja: 暗号化もできる}
+  title: {en: It can be encrypted, ko: 설정에 따라 암호화하기, ja: 設定があれば暗号化する}
   text:
     en: By default it is not. With *encryption at rest*, the API server encrypts the whole value with an encryption key from its own configuration file, so that etcd sees neither copy of the password. etcd's key from step 3 stays readable, and with it the Secret's name and namespace.
     ko: 기본 설정에서는 암호화하지 않습니다. 저장 데이터 암호화를 켜면 API 서버가 자신의 설정 파일에 있는 암호화 키로 값 전체를 암호화하므로 etcd는 비밀번호의 두 사본을 모두 볼 수 없습니다. 3단계에서 정한 etcd 키는 암호화되지 않아서 시크릿의 이름과 네임스페이스는 그대로 보입니다.
-    ja: デフォルトでは暗号化されません。保存時の暗号化を有効にすると、APIサーバーが自身の設定ファイルにある暗号鍵で値全体を暗号化するため、etcdからはパスワードのどちらのコピーも見えません。ステップ3で決めたetcdのキーは暗号化されないため、Secretの名前と名前空間は読めるままです。
+    ja: デフォルトでは暗号化されません。保存時の暗号化を有効にすると、APIサーバーが自身の設定ファイルにある暗号鍵で値全体を暗号化するため、etcdからはパスワードのどちらのコピーも見えません。ステップ3で決めたetcdのキーは暗号化されないため、Secretの名前と名前空間はそのまま読めます。
 - id: replicate
   until: {evidence: {phase: replicate}}
-  title: {en: It is copied to three disks, ko: 디스크 3개에 복사합니다, ja: ディスク3台に複製する}
+  title: {en: It is copied to three disks, ko: 디스크 3개에 복제하기, ja: ディスク3台に複製する}
   text:
     en: etcd's three machines are its *members*. One is the leader, and sends the write to the others; each appends it as a numbered entry to a file on its disk, the write-ahead log (WAL). **Once two of the three have it, the write is safe:** it survives the loss of any one member.
     ko: etcd의 머신 3대를 멤버라고 합니다. 그중 리더가 쓰기를 나머지 멤버에게 보내면, 각 멤버는 디스크에 있는 WAL(write-ahead log) 파일 끝에 번호가 붙은 항목으로 기록합니다. **3개 중 2개가 기록하면 쓰기는 안전해지며**, 어느 멤버 하나를 잃어도 남습니다.
     ja: etcdの3台のマシンをメンバーと呼びます。そのうちのリーダーが書き込みをほかのメンバーに送り、それぞれがディスク上のWAL(先行書き込みログ)というファイルに、番号付きのエントリとして追記します。**3台中2台が記録した時点で書き込みは安全になり**、どの1台を失っても残ります。
 - id: store
   until: {evidence: {phase: store}}
-  title: {en: It gets a revision, ko: 리비전을 붙입니다, ja: リビジョンが付く}
+  title: {en: It gets a revision, ko: 리비전 붙이기, ja: リビジョンを付ける}
   text:
     en: Each member now adds the value to its database, at first only in memory. The write gets the next *revision*, a number that counts only changes to keys, and so differs from the entry's. A later change would add a second version, and this one would stay until etcd clears out its history.
-    ko: 이제 각 멤버가 값을 자신의 데이터베이스에 추가하는데, 처음에는 메모리에만 있습니다. 쓰기에는 다음 리비전이 붙는데, 리비전은 키의 변경만 세는 번호라서 항목 번호와 다릅니다. 나중에 값을 바꾸면 두 번째 버전이 생기고, 지금 버전은 etcd가 이력을 정리할 때까지 남습니다.
-    ja: 各メンバーが値を自分のデータベースに追加しますが、最初はメモリ上だけです。書き込みには次のリビジョンが付きます。これはキーの変更だけを数える番号なので、エントリの番号とは異なります。あとで値を変更すると2つ目のバージョンができ、このバージョンはetcdが履歴を整理するまで残ります。
+    ko: 이제 각 멤버가 값을 자신의 데이터베이스에 추가하는데, 처음에는 메모리에만 있습니다. 쓰기에는 다음 리비전이 붙습니다. 리비전은 키의 변경만 세는 번호라서 항목 번호와 다릅니다. 나중에 값을 바꾸면 두 번째 버전이 생기고, 지금 버전은 etcd가 이력을 정리할 때까지 남습니다.
+    ja: 各メンバーが値を自分のデータベースに追加しますが、最初はメモリ上だけです。書き込みには次のリビジョンが付きます。これはキーの変更だけを数える番号なので、エントリの番号とは異なります。後で値を変更すると2つ目のバージョンができ、このバージョンはetcdが履歴を整理するまで残ります。
 - id: respond
   until: {evidence: {phase: respond}}
-  title: {en: kubectl gets its response, ko: kubectl이 응답을 받습니다, ja: kubectlに応答する}
+  title: {en: kubectl gets its response, ko: kubectl에 응답하기, ja: kubectlに応答する}
   text:
     en: Only now does the API server respond, so “created” means that the write is safe. The revision comes back as the object's `resourceVersion`.
-    ko: API 서버는 이제야 응답하므로, ‘created’가 보이면 쓰기는 이미 안전합니다. 리비전은 오브젝트의 `resourceVersion` 필드로 돌아옵니다.
+    ko: API 서버는 이때 비로소 응답하므로, ‘created’가 보이면 쓰기는 이미 안전합니다. 리비전은 오브젝트의 `resourceVersion` 필드로 돌아옵니다.
     ja: APIサーバーはここで初めて応答するため、「created」と表示されれば書き込みはすでに安全です。リビジョンはオブジェクトの`resourceVersion`として返ります。
 - id: notify
   until: {evidence: {phase: notify}}
-  title: {en: Watchers are notified, ko: 워처에게 알립니다, ja: watcherに通知する}
+  title: {en: Watchers are notified, ko: 워처에 알리기, ja: watcherに通知する}
   text:
     en: etcd also reports the write to the API server, which passes it on to every client that *watches* Secrets. That is how controllers learn of changes without asking again and again. Here, a second kubectl was watching.
-    ko: etcd는 이 쓰기를 API 서버에 알리고, API 서버는 시크릿을 워치(watch)하는 모든 클라이언트에 전달합니다. 컨트롤러는 이 방법으로 계속 묻지 않고도 변경을 알게 됩니다. 여기서는 또 다른 kubectl이 워치하고 있었습니다.
-    ja: etcdはこの書き込みをAPIサーバーに通知し、APIサーバーはSecretを監視(Watch)しているすべてのクライアントに伝えます。コントローラーはこの仕組みで、何度も問い合わせずに変更を知ります。ここでは別のkubectlが監視していました。
+    ko: etcd는 이 쓰기를 API 서버에 알리고, API 서버는 시크릿을 워치(watch)하는 모든 클라이언트에 전달합니다. 컨트롤러는 이 방법으로 반복해서 조회하지 않고도 변경을 알게 됩니다. 여기서는 또 다른 kubectl이 워치하고 있었습니다.
+    ja: etcdはこの書き込みをAPIサーバーに通知し、APIサーバーはSecretを監視(Watch)しているすべてのクライアントに伝えます。コントローラーはこの仕組みで、何度も問い合わせずに変更を知ります。ここでは別のkubectlがWatchしていました。
 - id: disk
   until: {evidence: {page: {key: /registry/secrets/default/db}}}
-  title: {en: It reaches the database file, ko: 데이터베이스 파일에 기록합니다, ja: データベースファイルに書く}
+  title: {en: It reaches the database file, ko: 데이터베이스 파일에 기록하기, ja: データベースファイルに書き込む}
   text:
     en: A moment later, each member writes the value from memory to a page of its database file. **Every member now has the value in two files** of its data directory, `member/snap/db` and the WAL in `member/wal`. Without encryption, anyone who can read one of them, or a backup, can read the password.
     ko: 잠시 뒤 각 멤버가 메모리에 있던 값을 데이터베이스 파일의 한 페이지에 씁니다. **이제 모든 멤버의 파일 두 곳**, 즉 데이터 디렉터리의 `member/snap/db`와 `member/wal`의 WAL에 값이 있습니다. 암호화하지 않았다면 이 파일이나 백업을 읽을 수 있는 사람은 누구나 비밀번호를 볼 수 있습니다.
-    ja: 少しあとで、各メンバーがメモリ上の値をデータベースファイルのページに書きます。**これで値は、すべてのメンバーの2つのファイルにあります**。データディレクトリの`member/snap/db`と、`member/wal`にあるWALです。暗号化していなければ、どちらかのファイルかバックアップを読める人は誰でもパスワードを読めます。
+    ja: 少し遅れて、各メンバーがメモリ上の値をデータベースファイルのページに書き込みます。**これで、どのメンバーでも2つのファイルに値が保存されました**。データディレクトリの`member/snap/db`と、`member/wal`にあるWALです。暗号化していなければ、どちらかのファイルかバックアップを読める人は誰でもパスワードを読めます。
 - id: read
   until: {steps: 2, evidence: {phase: decode}}
-  title: {en: It is read back, ko: 다시 읽습니다, ja: 読み戻す}
+  title: {en: It is read back, ko: 저장된 값 읽기, ja: 保存した値を読み込む}
   text:
     en: "For `kubectl get`, the API server reads the value from etcd, decrypts it if it has to, and turns it into JSON again. So **encryption hides the password from etcd's files and backups, but not from the API:** whoever may get the Secret sees it."
-    ko: "`kubectl get`을 실행하면 API 서버가 etcd에서 값을 읽고, 필요하면 복호화한 뒤 다시 JSON으로 바꿉니다. 따라서 **암호화는 etcd의 파일과 백업에서는 비밀번호를 숨기지만 API에서는 숨기지 않습니다**. 시크릿을 조회할 권한이 있으면 누구나 볼 수 있습니다."
-    ja: "`kubectl get`を実行すると、APIサーバーはetcdから値を読み、必要なら復号して、再びJSONにします。つまり、**暗号化はetcdのファイルやバックアップからはパスワードを隠しますが、APIからは隠しません**。Secretを取得する権限があれば誰でも読めます。"
+    ko: "`kubectl get`을 실행하면 API 서버가 etcd에서 값을 읽고, 필요하면 복호화한 뒤 다시 JSON으로 바꿉니다. 따라서 **암호화하면 etcd의 파일과 백업에서는 비밀번호를 읽을 수 없지만 API로는 여전히 읽을 수 있습니다**. 시크릿을 조회할 권한이 있으면 누구나 볼 수 있습니다."
+    ja: "`kubectl get`を実行すると、APIサーバーはetcdから値を読み込み、必要なら復号して、再びJSONにします。つまり、**暗号化すると、パスワードはetcdのファイルやバックアップからは読めなくなりますが、API経由では読めます**。Secretを取得する権限があれば誰でも読めます。"
 
 labels:
-  provenance: {en: Every byte below is from a run that you can open., ko: 아래의 모든 바이트는 직접 열어 볼 수 있는 실행 결과입니다., ja: 以下のバイトはすべて、実際に開ける実行結果です。}
+  provenance: {en: Every byte below is from a run that you can open., ko: 아래의 바이트는 모두 실제 실행 결과이며 직접 열어 볼 수 있습니다., ja: 以下のバイト列はすべて実際の実行結果で、開いて確かめられます。}
   open: {en: Open this step in the playground, ko: 이 단계를 플레이그라운드에서 열기, ja: このステップをプレイグラウンドで開く}
   switch: {en: Encryption at rest, ko: 저장 데이터 암호화, ja: 保存時の暗号化}
   default: {en: Off (default), ko: 끔(기본값), ja: オフ(デフォルト)}
@@ -154,7 +154,7 @@ labels:
   safe: {en: "{n} of {all} have it: the write is safe (committed)", ko: "{all}개 중 {n}개가 기록: 쓰기 확정(커밋)", ja: "{all}台中{n}台が記録: 書き込みが確定(コミット)"}
   revision: {en: Revision, ko: 리비전, ja: リビジョン}
   key: {en: Key, ko: 키, ja: キー}
-  event: {en: The event that the watching kubectl receives, ko: 워치 중인 kubectl이 받는 이벤트, ja: 監視中のkubectlが受け取るイベント}
+  event: {en: The event that the watching kubectl receives, ko: 워치 중인 kubectl이 받는 이벤트, ja: Watch中のkubectlが受け取るイベント}
   page: {en: "Page {n} of {member}'s file, which has {all} pages of {size} bytes", ko: "{member}의 파일({size}바이트 페이지 {all}개) 중 {n}번 페이지", ja: "{member}のファイル({size}バイトのページが{all}個)のページ{n}"}
   from-etcd: {en: From etcd to the API server, ko: etcd에서 API 서버로, ja: etcdからAPIサーバーへ}
   from-server: {en: From the API server to you, ko: API 서버에서 사용자에게, ja: APIサーバーから手元へ}

@@ -15,7 +15,7 @@ import * as files from "./files";
 import "./fonts";
 import { JobPool } from "./jobs";
 import type { Lang } from "./learn/catalog";
-import { loadCatalog, loadSearch } from "./learn/load";
+import { loadCatalog, search } from "./learn/load";
 import { LoadMonitor } from "./load-monitor";
 import { type Message, type Request, type SizingMessage, type SnapshotMessage, errorMessage } from "./messages";
 import { param, repairLanguage } from "./params";
@@ -204,7 +204,7 @@ const api = {
     lazy(import("./chart")).then((m) => ({ open: (host: HTMLElement, hooks: PlotHooks) => new m.Plot(host, hooks) })),
   lessons: () => lazy(loadLessons()),
   catalog: (lang: Lang) => lazy(loadCatalog(lang)),
-  search: (lang: Lang, query: string) => lazy(loadSearch(lang)).then((search) => search.find(query)),
+  search: (lang: Lang, query: string) => lazy(search(lang, query)),
   outline,
   outlineOutput,
   exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),

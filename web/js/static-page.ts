@@ -1,7 +1,7 @@
 // The script of the pages under learn/, which are complete without it. It adds the search and the application's theme.
 
 import type { Entry, Lang } from "./learn/catalog";
-import { loadSearch } from "./learn/load";
+import { search } from "./learn/load";
 import { pref } from "./prefs";
 
 const page = document.documentElement;
@@ -20,11 +20,13 @@ function item({ kind, id, title, summary }: Entry) {
 }
 
 async function update() {
-  const search = await loadSearch(page.lang as Lang).catch(() => undefined);
-  const found = search?.find(field.value) ?? [];
-  list.replaceChildren(...found.map(item));
-  const state = !search ? "failed" : found.length === 0 ? "none" : found[0].isWeak ? "weak" : "found";
-  status.replaceChildren(field.value.trim() && template(state));
+  const query = field.value;
+  const found = await search(page.lang as Lang, query).catch(() => undefined);
+  // A later query can finish first, if this one had to wait for the catalog of its language.
+  if (query !== field.value) return;
+  list.replaceChildren(...(found ?? []).map(item));
+  const state = !found ? "failed" : found.length === 0 ? "none" : found[0].isWeak ? "weak" : "found";
+  status.replaceChildren(query.trim() && template(state));
 }
 
 page.dataset.theme = pref("theme") ?? "auto";

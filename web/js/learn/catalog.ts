@@ -4,6 +4,12 @@
 export const LANGUAGES = ["en", "ko", "ja"] as const;
 export type Lang = (typeof LANGUAGES)[number];
 
+// Returns the language that a query is written in. Korean and Japanese ones often have English words too.
+export function languageOf(query: string): Lang {
+  if (/\p{sc=Hangul}/u.test(query)) return "ko";
+  return /[\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Han}]/u.test(query) ? "ja" : "en";
+}
+
 // The ID of the article "One write, illustrated", which is among the answers but in no track.
 export const ILLUSTRATED = "one-write";
 
@@ -13,7 +19,7 @@ export interface Entry {
   id: string;
   title: string;
   summary: string;
-  // Other words for the title, including the English ones.
+  // Other ways to ask for it, including the English ones, separated by commas.
   keywords: string;
 }
 
