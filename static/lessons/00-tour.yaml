@@ -8,7 +8,7 @@ minutes: 5
 question:
   en: Where does an object go after kubectl apply?
   ko: kubectl apply 명령으로 만든 오브젝트는 어디에 저장될까요?
-  ja: kubectl applyで作ったオブジェクトは、どこに保存されるでしょうか。
+  ja: kubectl applyしたオブジェクトはどこへ行く？
 expressions:
   color: object("configmaps", "default", "shop").data.color
   colored: objects("configmaps", "default").exists(o, o.metadata.name == "shop" && has(o.data) && has(o.data.color))
@@ -28,7 +28,7 @@ steps:
   text:
     en: You run a small online shop. The file `shop.yaml` sets the color of its website.
     ko: 작은 온라인 상점을 운영한다고 해 봅시다. `shop.yaml` 파일은 상점 웹사이트의 색을 정합니다.
-    ja: あなたは小さなオンラインショップを運営しています。`shop.yaml`は、そのWebサイトの色を決めるファイルです。
+    ja: 小さなオンラインショップを運営しているとします。`shop.yaml`は、そのWebサイトの色を決めるファイルです。
   stage: &versions
     {view: overview, tab: versions, key: /registry/configmaps/default/shop, field: data.color, open: ~/shop.yaml, line: 6}
   actions:
@@ -55,13 +55,13 @@ steps:
     when: last_command.exists(c, c.status != 0 && c.output.matches("cannot unmarshal (bool|number)|unrecognized type|cannot convert"))
     text:
       en: A setting must be text, but YAML reads yours as a number, or as true or false. Put it in quotes, as in `"123"`, and apply again.
-      ko: 설정은 문자열이어야 하는데, YAML이 이 값을 숫자나 참·거짓으로 읽었습니다. `"123"`처럼 따옴표로 감싸고 다시 적용하세요.
-      ja: 設定は文字列でなければなりませんが、YAMLはその値を数値か真偽値として読みました。`"123"`のように引用符で囲み、もう一度適用してください。
+      ko: 설정은 문자열이어야 하는데, 이 값은 YAML에서 숫자나 참·거짓으로 해석되었습니다. `"123"`처럼 따옴표로 감싸고 다시 적용하세요.
+      ja: 設定は文字列でなければなりませんが、その値はYAMLで数値か真偽値と解釈されました。`"123"`のように引用符で囲み、もう一度適用してください。
   - &damaged
     when: last_command.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || !<<colored>>))
     text:
       en: 'Change only the word in `color: red`. A code needs quotes, as in `"#ff0000"`. Restart step brings the file back.'
-      ko: "`color: red`에서 단어만 바꾸세요. `#`으로 시작하는 값은 따옴표로 감쌉니다. ‘스텝 다시 시작’ 버튼을 누르면 파일이 원래대로 돌아옵니다."
+      ko: "`color: red`에서 단어만 바꾸세요. `#`으로 시작하는 값은 따옴표로 감쌉니다. ‘다시 하기’ 버튼을 누르면 파일이 원래대로 돌아옵니다."
       ja: "`color: red`の単語だけを変更してください。`#`で始まる値は引用符で囲みます。「やり直す」で、ファイルは元に戻ります。"
   evidence: {part: picture}
   after:
@@ -71,8 +71,8 @@ steps:
 - title: {en: Is the first color gone?, ko: 처음 색은 사라질까요?, ja: 最初の色は消えるのか}
   text:
     en: Revisions come from one counter, which counts the writes of all programs.
-    ko: 리비전은 모든 프로그램의 쓰기를 세는 카운터 하나에서 나옵니다.
-    ja: リビジョンは、すべてのプログラムの書き込みを数える1つのカウンターから付けられます。
+    ko: 어느 프로그램이 쓰든 리비전은 카운터 하나로 차례로 매깁니다.
+    ja: リビジョンは、どのプログラムの書き込みにも共通の通し番号です。
   stage: *versions
   remember:
     color: <<color>>
@@ -84,7 +84,7 @@ steps:
       ja: 色を変更すると、最初の色はどうなるでしょうか。
     options:
     - {en: It is overwritten, ko: 덮어써서 사라짐, ja: 上書きされて消える}
-    - {en: etcd keeps it too, ko: etcd에 함께 남음, ja: etcdに一緒に残る}
+    - {en: etcd keeps it too, ko: etcd에 둘 다 남음, ja: etcdに両方残る}
     right: 2
     why:
       en: A write adds a revision, and leaves the older ones in place.
@@ -146,8 +146,8 @@ steps:
   evidence: {part: picture}
   after:
     en: etcd can still read the old color, until old revisions are cleaned up. A real cluster does that after a few minutes.
-    ko: 오래된 리비전이 정리되기 전까지는 이전 색을 etcd에서 읽을 수 있습니다. 실제 클러스터는 몇 분 뒤에 정리합니다.
-    ja: 古いリビジョンが整理されるまでは、前の色もetcdから読み出せます。実際のクラスターは、数分後に整理します。
+    ko: 오래된 리비전이 정리되기 전까지는 이전 색을 etcd에서 읽을 수 있습니다. 실제 클러스터에서는 몇 분 뒤에 정리됩니다.
+    ja: 古いリビジョンが整理されるまでは、前の色もetcdから読み込めます。実際のクラスターでは、数分後に整理されます。
 - title: {en: What if a server crashes?, ko: 서버 하나가 멈추면 어떻게 될까요?, ja: サーバーが落ちたらどうなるか}
   text:
     en: etcd runs on three servers, its *members*, and each has a copy. One of them, the *leader*, puts all writes in order.
@@ -172,7 +172,7 @@ steps:
     text:
       en: Is your color still there? Ask for it.
       ko: 색이 아직 남아 있을까요? 직접 조회해 보세요.
-      ja: 色はまだ残っているでしょうか。問い合わせてみてください。
+      ja: 色はまだ残っているでしょうか。取得して確かめてください。
     cel: new_requests.exists(r, r.resource == "configmaps" && r.code == 200) && last_command.exists(c, c.output.contains("color"))
   keep: [*kept]
   advice:
@@ -212,8 +212,8 @@ steps:
     right: 3
     why:
       en: You made one. Programs called *controllers* saw it, and made the others to start the web server.
-      ko: 직접 한 쓰기는 1번입니다. *컨트롤러*(controller)라는 프로그램들이 그것을 보고, 웹 서버를 시작하려고 나머지를 썼습니다.
-      ja: あなたの書き込みは1回です。*コントローラー*(controller)というプログラムがそれを見て、Webサーバーを起動するために残りを書き込みました。
+      ko: 직접 한 쓰기는 1번입니다. *컨트롤러*(controller)라는 프로그램들이 그것을 보고, 웹 서버를 시작하는 데 필요한 나머지 쓰기를 했습니다.
+      ja: 自分で行った書き込みは1回です。*コントローラー*(controller)というプログラムがそれを見て、Webサーバーを起動するために残りを書き込みました。
   actions:
   - run: kubectl create deployment web --image=nginx
     typed: true

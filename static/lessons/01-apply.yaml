@@ -8,7 +8,7 @@ minutes: 6
 question:
   en: Does etcd store exactly what you wrote?
   ko: 내가 쓴 내용이 그대로 etcd에 저장될까요?
-  ja: 書いた内容は、そのままetcdに保存されるでしょうか。
+  ja: 書いた内容は、そのままetcdに保存される？
 expressions:
   pod: object("pods", "default", "checkout")
   labeled: objects("pods", "default").exists(p, p.metadata.name == "checkout" && has(p.metadata.labels) && "team" in p.metadata.labels)
@@ -26,11 +26,11 @@ files:
 setup:
 - kubectl create configmap shop --from-literal=color=blue
 steps:
-- title: {en: What happens on the way?, ko: 가는 길에 무슨 일이 생길까요?, ja: 途中で何が起きるか}
+- title: {en: What happens on the way?, ko: 저장되기까지 무슨 일이 생길까요?, ja: 保存までに何が起きるか}
   text:
     en: "`pod.yaml` describes a Pod, which runs your shop's checkout. The file has eight lines."
     ko: "`pod.yaml` 파일은 상점의 결제를 담당하는 파드를 정의합니다. 파일은 여덟 줄입니다."
-    ja: "`pod.yaml`は、ショップの会計を動かすPodの定義です。ファイルは8行です。"
+    ja: "`pod.yaml`は、ショップのレジ機能を担うPodの定義です。ファイルは8行です。"
   stage: {view: overview, tab: keys, key: /registry/pods/default/, field: status.phase, open: ~/pod.yaml}
   predict:
     question:
@@ -120,7 +120,7 @@ steps:
   predict:
     question:
       en: You name it `Order-1`. What does etcd get?
-      ko: "`Order-1` 이름으로 생성하면 etcd에는 무엇이 저장될까요?"
+      ko: "`Order-1`이라는 이름으로 생성하면 etcd에는 무엇이 저장될까요?"
       ja: 名前を`Order-1`にすると、etcdには何が保存されるでしょうか。
     options:
     - {en: "`Order-1`", ko: "`Order-1`", ja: "`Order-1`"}
@@ -129,7 +129,7 @@ steps:
     right: 3
     why:
       en: The check in admission, called *validation*, rejects an object that breaks a rule.
-      ko: 어드미션 단계의 검사인 *검증*(validation)이 규칙에 어긋난 오브젝트를 거부합니다.
+      ko: 규칙에 어긋난 오브젝트는 어드미션 단계의 *검증*(validation)에서 거부됩니다.
       ja: アドミッションで行う検査を*検証*(validation)と呼び、規則に反するオブジェクトはここで拒否されます。
   actions:
   - run: kubectl create configmap Order-1

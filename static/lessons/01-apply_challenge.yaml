@@ -94,7 +94,7 @@ steps:
       `kubectl label pod cart team=<<team>>`
       `kubectl get pod cart -o yaml | grep <<field>>`
     ko: |-
-      그 줄을 `app: cart` 내용으로 고쳐 적용한 다음 실행하세요.
+      그 줄을 `app: cart`로 고쳐 적용한 다음 실행하세요.
       `kubectl label pod cart team=<<team>>`
       `kubectl get pod cart -o yaml | grep <<field>>`
     ja: |-
@@ -136,7 +136,7 @@ refused:
 recap:
   points:
   - en: The API server adds default values, and rejects invalid objects before they reach etcd.
-    ko: API 서버는 기본값을 채우고, 잘못된 오브젝트는 etcd에 닿기 전에 거부합니다.
+    ko: API 서버는 기본값을 채우고, 잘못된 오브젝트는 etcd에 저장하기 전에 거부합니다.
     ja: APIサーバーはデフォルト値を補い、不正なオブジェクトはetcdに届く前に拒否します。
   - en: Apply keeps the fields that were never in your file.
     ko: 파일에 쓴 적이 없는 필드는 적용해도 남습니다.

@@ -8,7 +8,7 @@ minutes: 6
 question:
   en: Can you get an old value back?
   ko: 예전 값을 되찾을 수 있을까요?
-  ja: 以前の値は、取り戻せるでしょうか。
+  ja: 以前の値は取り戻せる？
 expressions:
   prices: key("/registry/configmaps/default/prices")
   mug: objects("configmaps", "default").filter(o, o.metadata.name == "prices" && has(o.data) && has(o.data.mug)).map(o, o.data.mug)
@@ -82,7 +82,7 @@ steps:
   - &history
     text: {en: etcd keeps the old revisions, ko: etcd에 이전 리비전이 남아 있음, ja: etcdに古いリビジョンが残っている}
     cel: compacted == 0
-    lost: {en: They have been discarded., ko: 이전 리비전이 버려졌습니다., ja: 古いリビジョンが捨てられました。}
+    lost: {en: They have been discarded., ko: 이전 리비전이 제거되었습니다., ja: 古いリビジョンが破棄されました。}
   advice:
   - when: last_command.exists(c, c.line.contains("kubectl apply") && (c.status != 0 || !<<mug>>.exists(price, price != "12")))
     text:
@@ -117,8 +117,8 @@ steps:
     - enter: '"8"'
       why:
         en: That price was already replaced.
-        ko: 그때는 이미 바뀐 가격입니다.
-        ja: その価格は、すでに変更されていました。
+        ko: 그 가격은 주문 전에 이미 바뀌었습니다.
+        ja: その価格は、注文より前に変更されていました。
     - enter: '(["10", "12"] + <<mug>>).filter(price, price != "15")'
       why:
         en: That price came after the order.
@@ -186,12 +186,12 @@ steps:
   after:
     en: etcd stores objects as binary data, but you can still read `shirt`.
     ko: etcd는 오브젝트를 바이너리로 저장하지만, `shirt` 글자는 알아볼 수 있습니다.
-    ja: etcdはオブジェクトをバイナリで保存しますが、`shirt`は読み取れます。
+    ja: etcdはオブジェクトをバイナリで保存しますが、`shirt`という文字は読めます。
 - title: {en: How long does history last?, ko: 이력은 언제까지 남을까요?, ja: 履歴はいつまで残るか}
   text:
     en: History takes space. A *compaction* discards the history before a revision that you choose.
     ko: 이력은 공간을 차지합니다. *컴팩션*(compaction)은 지정한 리비전보다 앞선 이력을 버립니다.
-    ja: 履歴は容量を使います。*コンパクション*(compaction)は、指定したリビジョンより前の履歴を捨てます。
+    ja: 履歴は容量を使います。*コンパクション*(compaction)は、指定したリビジョンより前の履歴を破棄します。
   stage: *history-picture
   remember:
     order: key("/registry/configmaps/default/order-1").mod_revision
@@ -201,13 +201,13 @@ steps:
       ko: "`order-1` 주문은 오래되었고 바뀐 적이 없습니다. 어떻게 될까요?"
       ja: "`order-1`は古く、一度も変更されていません。どうなるでしょうか。"
     options:
-    - {en: It is discarded, ko: 버려짐, ja: 捨てられる}
+    - {en: It is discarded, ko: 버려짐, ja: 破棄される}
     - {en: It stays, ko: 그대로 남음, ja: そのまま残る}
     right: 2
     why:
       en: Compaction discards only values that were replaced or deleted.
       ko: 컴팩션은 덮어쓰거나 삭제한 값만 버립니다.
-      ja: コンパクションが捨てるのは、上書きまたは削除された値だけです。
+      ja: コンパクションで破棄されるのは、上書きまたは削除された値だけです。
   actions:
   - run: etcdctl compact {<<prices>>.mod_revision}
     typed: true

@@ -62,7 +62,7 @@ steps:
   keep:
   - text: {en: The old prices stay in etcd's history, ko: 예전 가격이 etcd의 이력에 남아 있음, ja: 以前の価格がetcdの履歴に残っている}
     cel: compacted <= was.order || <<mug-now>> == ["<<mug>>"] && <<shirt-now>> == ["<<shirt>>"]
-    lost: {en: A compaction has discarded them., ko: 컴팩션으로 버려졌습니다., ja: コンパクションで捨てられました。}
+    lost: {en: A compaction has discarded them., ko: 컴팩션으로 버려졌습니다., ja: コンパクションで破棄されました。}
   advice:
   - when: last_command.exists(c, c.line.contains("kubectl apply") && c.status != 0)
     text:
@@ -95,7 +95,7 @@ recap:
   points:
   - en: You can read any key at an old revision, until a compaction discards that history.
     ko: 컴팩션이 이력을 버리기 전까지는 어떤 키든 이전 리비전에서 읽을 수 있습니다.
-    ja: コンパクションで履歴が捨てられるまでは、どのキーも古いリビジョンで読み込めます。
+    ja: コンパクションで履歴が破棄されるまでは、どのキーも古いリビジョンで読み込めます。
   - en: To get a value back, write it again. That adds a new revision.
     ko: 값을 되돌리려면 그 값을 다시 씁니다. 이때도 새 리비전이 생깁니다.
     ja: 値を元に戻すには、もう一度書き込みます。そのときも、新しいリビジョンが付きます。
@@ -106,7 +106,7 @@ recap:
     question:
       en: Your file leaves out a Pod's `restartPolicy`. Who fills it in?
       ko: 파일에서 파드의 `restartPolicy` 필드를 생략하면 누가 채울까요?
-      ja: ファイルでPodの`restartPolicy`を省略すると、補うのはどれでしょうか。
+      ja: ファイルでPodの`restartPolicy`を省略すると、値を補うのはどれでしょうか。
     options:
     - {en: kubectl, ko: kubectl, ja: kubectl}
     - {en: etcd, ko: etcd, ja: etcd}

@@ -8,7 +8,7 @@ minutes: 6
 question:
   en: Who turns a Deployment into Pods?
   ko: 디플로이먼트를 파드로 만드는 것은 누구일까요?
-  ja: DeploymentからPodを作るのは、誰でしょうか。
+  ja: DeploymentからPodを作るのは誰？
 expressions:
   web: objects("deployments.apps", "default").filter(d, d.metadata.name == "web")
   pods: objects("pods", "default").filter(p, p.metadata.name.startsWith("web-") && has(p.metadata.ownerReferences) && !has(p.metadata.deletionTimestamp))
@@ -20,8 +20,8 @@ steps:
 - title: {en: Who creates the Pod?, ko: 파드는 누가 만들까요?, ja: Podを作るのは誰か}
   text:
     en: "Your shop needs its web server again. The picture has a row for each object, and a mark for each write. A hollow mark is a *conflict*: a write that came too late, and was not stored."
-    ko: 상점에 다시 웹 서버가 필요합니다. 그림에는 오브젝트마다 행이 하나, 쓰기마다 기호가 하나 있습니다. 속이 빈 기호는 너무 늦어서 저장되지 않은 쓰기, 즉 *충돌*입니다.
-    ja: ショップには、再びWebサーバーが必要です。図には、オブジェクトごとに行が、書き込みごとに印があります。白抜きの印は*競合*で、間に合わずに保存されなかった書き込みです。
+    ko: 상점에 다시 웹 서버가 필요합니다. 그림에서 행은 오브젝트를, 기호는 쓰기를 나타냅니다. 속이 빈 기호는 다른 쓰기보다 늦어 저장되지 않은 쓰기, 즉 *충돌*입니다.
+    ja: ショップには、再びWebサーバーが必要です。図の行はオブジェクトを、印は書き込みを表します。白抜きの印は*競合*で、別の書き込みに先を越されて保存されなかったものです。
   stage: {view: changes}
   actions:
   - goal: <<pods>>.exists(p, p.status.phase == "Running")
@@ -73,7 +73,7 @@ steps:
   text:
     en: Controllers keep watching after their work is done.
     ko: 컨트롤러는 일을 마친 뒤에도 계속 지켜봅니다.
-    ja: コントローラーは、仕事を終えた後も変更を見続けています。
+    ja: コントローラーは、処理を終えた後も変更を監視し続けます。
   stage: {view: changes}
   remember:
     names: <<pods>>.map(p, p.metadata.name)
@@ -119,7 +119,7 @@ steps:
     why:
       en: Nobody calls the scheduler, so nothing fails. The new Pods stay `Pending`, without a node.
       ko: 스케줄러를 직접 호출하는 프로그램은 없으므로, 스케줄러가 멈춰도 명령은 성공합니다. 새 파드는 노드 없이 `Pending` 상태로 기다립니다.
-      ja: スケジューラーを呼び出すものはないため、何も失敗しません。新しいPodは、ノードがないまま`Pending`で待ちます。
+      ja: スケジューラーを直接呼び出すプログラムはないため、コマンドは成功します。新しいPodは、ノードがないまま`Pending`で待ちます。
   actions:
   - goal: '"kube-scheduler" in <<stopped>>'
     text:

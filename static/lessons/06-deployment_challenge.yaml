@@ -39,7 +39,7 @@ steps:
   text:
     en: The sale is over, so remove the Pods of the Deployment `<<sale>>`. Then start the checkout from `pod.yaml`. The scheduler is out of service, so do its work in the file.
     ko: 할인 행사가 끝났으니 `<<sale>>` 디플로이먼트의 파드를 없애세요. 그리고 `pod.yaml` 파일로 `checkout` 파드를 시작하세요. 스케줄러가 멈춰 있으므로, 스케줄러가 채우던 값을 파일에 직접 적어야 합니다.
-    ja: セールが終わったため、Deployment `<<sale>>`のPodをなくしてください。次に、`pod.yaml`でレジを起動します。スケジューラーは使えないため、その仕事はファイルの中で代わりに行ってください。
+    ja: セールが終わったため、Deployment `<<sale>>`のPodをなくしてください。次に、`pod.yaml`でレジのPodを起動してください。スケジューラーは使えないため、スケジューラーが設定するはずの値をファイルに書いてください。
   stage: {view: overview, tab: keys, key: /registry/pods/default/, field: spec.nodeName, open: ~/pod.yaml}
   goals:
   - text: {en: "`<<sale>>` has no Pods, and gets no new ones", ko: "`<<sale>>`의 파드가 없고, 새로 생기지도 않음", ja: "`<<sale>>`のPodがなく、新しく作られることもない"}
@@ -77,8 +77,8 @@ steps:
   - when: <<wanted>> > 0 && new_requests.exists(r, r.resource == "pods" && r.verb == "DELETE" && r.name.startsWith("<<sale>>-"))
     text:
       en: A controller replaces each Pod that you delete. Change the number that `<<sale>>` asks for.
-      ko: 파드를 삭제하면 컨트롤러가 새로 만듭니다. `<<sale>>` 디플로이먼트가 요청하는 개수를 바꾸세요.
-      ja: Podを削除しても、コントローラーが作り直します。`<<sale>>`が求める数を変更してください。
+      ko: 파드를 삭제하면 컨트롤러가 새로 만듭니다. `<<sale>>` 디플로이먼트에 지정된 파드 수를 바꾸세요.
+      ja: Podを削除しても、コントローラーが作り直します。`<<sale>>`に指定されたPodの数を変更してください。
   hints:
   - en: You can scale to zero. The scheduler only sets `nodeName` in a Pod's `spec`, and your file can do that too.
     ko: 파드는 0개로도 줄일 수 있습니다. 스케줄러는 파드의 `spec` 아래에 `nodeName` 필드를 쓸 뿐이며, 이 필드는 파일에도 쓸 수 있습니다.
@@ -108,7 +108,7 @@ recap:
   points:
   - en: Controllers, the scheduler and kubelets never call each other. Each watches the API server, and responds with its own writes.
     ko: 컨트롤러, 스케줄러, kubelet은 서로를 호출하지 않습니다. 각자 API 서버를 지켜보다가 변경이 생기면 필요한 내용을 씁니다.
-    ja: コントローラー、スケジューラー、kubeletは、互いを呼び出しません。それぞれがAPIサーバーの変更を見て、自分の書き込みで応じます。
+    ja: コントローラー、スケジューラー、kubeletは、互いを呼び出しません。それぞれがAPIサーバーを監視し、変更があれば必要な書き込みを行います。
   - en: Choosing a node yourself skips the scheduler's checks, so keep it for emergencies.
     ko: 노드를 직접 고르면 스케줄러의 검사를 건너뛰므로 비상시에만 쓰세요.
     ja: ノードを自分で選ぶとスケジューラーの検査を通らないため、緊急時だけにしてください。
@@ -128,4 +128,4 @@ recap:
     why:
       en: Its old revisions remain until a compaction discards them.
       ko: 이전 리비전은 컴팩션으로 버려질 때까지 남습니다.
-      ja: 古いリビジョンは、コンパクションで捨てられるまで残ります。
+      ja: 古いリビジョンは、コンパクションで破棄されるまで残ります。

@@ -8,7 +8,7 @@ minutes: 6
 question:
   en: Who can read your Secrets?
   ko: 내 시크릿은 누가 읽을 수 있을까요?
-  ja: Secretを読めるのは誰でしょうか。
+  ja: Secretを読めるのは誰？
 expressions:
   payment: '"/registry/secrets/default/payment"'
   # The revisions of `payment` that are not encrypted.
@@ -42,7 +42,7 @@ steps:
     text:
       en: Create it, with any made-up token.
       ko: 임의의 토큰으로 시크릿을 생성하세요.
-      ja: 好きな架空のトークンで、Secretを作成してください。
+      ja: 任意のダミーのトークンで、Secretを作成してください。
     cel: has(object("secrets", "default", "payment").data.token)
   - goal: new_etcd_requests.exists(r, <<payment>> in r.keys && r.values.exists(v, v != ""))
     text:
@@ -60,7 +60,7 @@ steps:
     lost: {en: It was encrypted too early., ko: 너무 일찍 암호화되었습니다., ja: 暗号化するのが早すぎました。}
   advice:
   - when: key(<<payment>>) == null && <<others>> != []
-    text: {en: Name it `payment`., ko: "`payment` 이름으로 생성하세요.", ja: 名前は`payment`にしてください。}
+    text: {en: Name it `payment`., ko: "이름을 `payment`로 지정하세요.", ja: 名前は`payment`にしてください。}
   - when: key(<<payment>>) != null && objects("secrets", "default").all(s, s.metadata.name != "payment" || !has(s.data) || !has(s.data.token))
     text:
       en: "`token=` is missing. Run `kubectl delete secret payment`, and try again."
@@ -114,8 +114,8 @@ steps:
           - identity: {}
     text:
       en: Turn encryption on, and watch the API server get its key
-      ko: 암호화를 켜고, API 서버에 암호화 키가 생기는 것을 보세요
-      ja: 暗号化を有効にし、APIサーバーに暗号鍵が入るのを見てください
+      ko: 암호화를 켜고, API 서버에 암호화 키가 생기는지 확인하세요
+      ja: 暗号化を有効にし、APIサーバーに暗号鍵が追加されることを確認してください
     cel: <<encrypting>> && apiservers[0].ready
   - goal: <<others>>.exists(k, key(k).provider != "" && readable(k))
     text:
@@ -201,8 +201,8 @@ steps:
 - title: {en: Is the plaintext gone?, ko: 평문은 사라졌을까요?, ja: 平文は消えたか}
   text:
     en: Play a thief who can read etcd, but has no encryption key.
-    ko: 도둑이 되어 봅시다. etcd를 읽을 수는 있지만 암호화 키는 없습니다.
-    ja: etcdは読めても暗号鍵は持っていない、泥棒になってみましょう。
+    ko: 공격자의 입장이 되어 봅시다. etcd를 읽을 수는 있지만 암호화 키는 없습니다.
+    ja: 攻撃者の立場で試しましょう。etcdの中身は読めますが、暗号鍵は持っていません。
   stage: {view: overview, tab: history, key: /registry/secrets/default/, field: data}
   remember: *created
   actions:
@@ -225,8 +225,8 @@ steps:
   evidence: {output: Opaque}
   after:
     en: Your token stays readable until compaction, and in older backups. Replace any token that was ever plaintext.
-    ko: 토큰은 컴팩션 전까지 읽을 수 있고, 예전 백업에도 남습니다. 평문으로 저장된 적이 있는 토큰은 바꾸세요.
-    ja: トークンはコンパクションまで読め、以前のバックアップにも残ります。一度でも平文で保存したトークンは、交換してください。
+    ko: 토큰은 컴팩션 전까지 읽을 수 있고, 예전 백업에도 남습니다. 평문으로 저장된 적이 있는 토큰은 재발급하세요.
+    ja: トークンはコンパクションまで読め、以前のバックアップにも残ります。一度でも平文で保存したトークンは再発行してください。
 also:
 - {step: 1, moves: [kubectl create secret generic payment --from-literal token=비밀, etcdctl get /registry/secrets/ --prefix]}
 - {step: 1, moves: [kubectl create secret generic payment --from-literal=token=, etcdctl get /registry/secrets/default/payment]}

@@ -2,7 +2,7 @@ format: 1
 id: encryption-challenge
 challenge: true
 follows: encryption
-title: {en: Find the exposed token, ko: 노출된 토큰 찾기, ja: 丸見えのトークンを探す}
+title: {en: Find the exposed token, ko: 노출된 토큰 찾기, ja: 平文のトークンを探す}
 track: encryption
 essential: true
 minutes: 4
@@ -26,13 +26,13 @@ steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: Encryption is on, and the shop has three Secrets, `mail`, `payment` and `shipping`. One is still plaintext in etcd. Find its token, and get it encrypted.
-    ko: 암호화가 켜져 있고, 상점에는 `mail`, `payment`, `shipping` 시크릿이 있습니다. 그중 하나는 etcd에 아직 평문으로 남아 있습니다. 그 토큰을 찾고, 암호화되게 하세요.
-    ja: 暗号化は有効で、ショップには`mail`、`payment`、`shipping`の3つのSecretがあります。そのうち1つは、etcdに平文のまま残っています。そのトークンを見つけ、暗号化されるようにしてください。
+    ko: 암호화가 켜져 있고, 상점에는 `mail`, `payment`, `shipping` 시크릿이 있습니다. 그중 하나는 etcd에 아직 평문으로 남아 있습니다. 그 토큰을 찾은 뒤 해당 시크릿을 암호화하세요.
+    ja: 暗号化は有効で、ショップには`mail`、`payment`、`shipping`の3つのSecretがあります。そのうち1つは、etcdに平文のまま残っています。そのトークンを見つけてから、Secretを暗号化してください。
   stage: {view: overview, tab: history, key: /registry/secrets/default/}
   remember:
     secrets: objects("secrets", "default")
   goals:
-  - text: {en: The token that a thief could read in etcd, ko: 도둑이 etcd에서 읽을 수 있는 토큰, ja: 泥棒がetcdから読めるトークン}
+  - text: {en: The token that a thief could read in etcd, ko: 공격자가 etcd에서 읽을 수 있는 토큰, ja: 攻撃者がetcdから読めるトークン}
     # In the terminal, the Secret's type follows the token without a visible gap.
     enter: '["<<token>>", "<<token>>Opaque"]'
     wrong:
@@ -86,11 +86,11 @@ recap:
     ko: 기본 설정에서는 etcd를 읽을 수 있으면 누구나 시크릿을 읽을 수 있습니다.
     ja: デフォルトでは、etcdを読める人は誰でもSecretを読めます。
   - en: Encryption protects only new writes. Write older Secrets again, and replace their tokens.
-    ko: 암호화는 새로 쓰는 값만 보호합니다. 기존 시크릿은 다시 쓰고, 토큰도 바꾸세요.
-    ja: 暗号化が守るのは、新しい書き込みだけです。既存のSecretは書き込み直し、トークンも交換してください。
+    ko: 암호화는 새로 쓰는 값만 보호합니다. 기존 시크릿은 다시 쓰고, 토큰도 재발급하세요.
+    ja: 暗号化が守るのは、新しい書き込みだけです。既存のSecretは書き直し、トークンも再発行してください。
   - en: It hides nothing from someone who may read Secrets with kubectl.
-    ko: 암호화는 kubectl로 시크릿을 읽을 권한이 있는 사람에게는 아무것도 숨기지 못합니다.
-    ja: kubectlでSecretを読む権限がある人には、何も隠せません。
+    ko: 암호화해도 시크릿을 읽을 권한이 있으면 kubectl로 내용을 볼 수 있습니다.
+    ja: 暗号化しても、Secretを読む権限があればkubectlで中身を見られます。
   commands:
   - etcdctl get /registry/secrets/NAMESPACE/NAME
   review:

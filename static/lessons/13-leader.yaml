@@ -8,7 +8,7 @@ minutes: 6
 question:
   en: Is a write lost when the leader crashes?
   ko: 리더에 장애가 나면 쓴 내용도 사라질까요?
-  ja: リーダーがクラッシュすると、書き込みは失われるでしょうか。
+  ja: リーダーがクラッシュすると、書き込みは消える？
 # With a long election timeout, a leader that is left alone still leads when the next command arrives.
 # With this seed, the member that is behind requests votes first, and is refused.
 world: {seed: 242, members: 3, nodes: 0, controllers: false, etcd_flags: --election-timeout=4000 --heartbeat-interval=500}
@@ -56,7 +56,7 @@ steps:
   - text: {en: The leader stays, ko: 리더가 바뀌지 않음, ja: リーダーが変わらない}
     cel: leader in ["", was.leader] && !(was.leader in <<down>>)
     lost: {en: "{was.leader} no longer leads.", ko: "{was.leader} 멤버가 더 이상 리더가 아닙니다.", ja: "{was.leader}がリーダーではなくなりました。"}
-  - text: {en: One member stays red, ko: 멤버 하나는 red 값으로 남음, ja: 1台はredのままである}
+  - text: {en: One member stays red, ko: 멤버 하나의 값은 red 그대로임, ja: 1台はredのままである}
     cel: <<color>> == "red" || members.exists(m, m.revision < key("/registry/configmaps/default/shop").mod_revision)
     lost: {en: All three got the new color., ko: 세 멤버 모두 새 색을 받았습니다., ja: 3台すべてが新しい色を受け取りました。}
   advice:
@@ -73,12 +73,12 @@ steps:
   evidence: &picture {part: picture}
   after:
     en: It worked with two copies. A write succeeds once a majority of the members, a *quorum*, has saved it.
-    ko: 사본 2개만으로 성공했습니다. 멤버의 과반수인 *쿼럼*(quorum)이 저장하면 쓰기는 성공합니다.
+    ko: 멤버 2개만으로도 쓰기가 성공했습니다. 멤버의 과반수인 *쿼럼*(quorum)이 저장하면 쓰기는 성공합니다.
     ja: 2台だけでも書き込みは成功しました。過半数のメンバーが保存すれば成功します。この過半数を*クォーラム*(quorum)と呼びます。
 - title: {en: What if the leader crashes?, ko: 리더에 장애가 나면 어떻게 될까요?, ja: リーダーがクラッシュしたら}
   text:
     en: Without a leader, a member becomes a *candidate* and asks for votes. Such an *election* normally takes a second or two, but here it is slowed down.
-    ko: 리더가 없으면 멤버 하나가 *후보*(candidate)가 되어 표를 요청합니다. 이런 *리더 선출*(election)은 보통 1~2초면 끝나지만, 여기서는 느리게 진행됩니다.
+    ko: 리더가 없으면 멤버 하나가 *후보*(candidate)가 되어 투표를 요청합니다. 이런 *리더 선출*(election)은 보통 1~2초면 끝나지만, 여기서는 느리게 진행됩니다.
     ja: リーダーがいなくなると、メンバーが*候補*(candidate)になって投票を求めます。この*リーダー選出*(election)は通常1〜2秒で終わりますが、ここではゆっくり進みます。
   stage: {view: overview, tab: election, key: /registry/configmaps/default/shop, field: data.color}
   freeze: true
@@ -158,7 +158,7 @@ steps:
     lost:
       en: "{was.leader} no longer leads. A leader that is left alone soon gives up."
       ko: "{was.leader} 멤버가 더 이상 리더가 아닙니다. 혼자 남은 리더는 곧 물러납니다."
-      ja: "{was.leader}は、もうリーダーではありません。1台だけ残ったリーダーは、まもなく退きます。"
+      ja: "{was.leader}は、もうリーダーではありません。1台だけ残ったリーダーは、まもなく退任します。"
   claims: ['size(<<down>>) == 2', 'commands.exists(c, c.output.matches("Timeout|timed out|deadline exceeded"))']
   evidence: *picture
   after:
@@ -185,7 +185,7 @@ steps:
     why:
       en: "{was.alone} had saved the write, and finished it once there was a quorum."
       ko: "{was.alone} 멤버가 그 쓰기를 보관하고 있다가, 쿼럼이 회복되자 쓰기를 확정했습니다."
-      ja: "{was.alone}が書き込みを保存しており、クォーラムがそろった時点で完了させました。"
+      ja: "{was.alone}が書き込みを保存しており、クォーラムが回復した時点で確定させました。"
   actions:
   - goal: size(<<down>>) < 2
     text: {en: Restart one member, ko: 멤버 하나를 재시작하세요, ja: メンバーを1台再起動してください}

@@ -76,7 +76,7 @@ steps:
   hints:
   - en: First restart m1 or m3. Then list the ConfigMaps, and create the orders that are not there.
     ko: 먼저 m1 또는 m3 멤버를 재시작하세요. 그런 다음 컨피그맵 목록을 조회하고, 없는 주문을 생성하세요.
-    ja: まずm1かm3を再起動します。次にConfigMapのリストを取得し、ない注文を作成してください。
+    ja: まずm1かm3を再起動します。次にConfigMapのリストを取得し、足りない注文を作成してください。
   - en: "`kubectl get configmaps` shows that `order-<<stored>>` exists already."
     ko: "`kubectl get configmaps` 명령을 실행하면 `order-<<stored>>` 주문이 이미 있습니다."
     ja: "`kubectl get configmaps`を実行すると、すでに`order-<<stored>>`があると分かります。"
@@ -96,7 +96,7 @@ recap:
     ko: 쿼럼이 저장하면 쓰기는 성공합니다. 성공한 쓰기는 리더에 장애가 나도 남습니다.
     ja: 過半数のメンバー(クォーラム)が保存すると、書き込みは成功します。成功した書き込みは、リーダーがクラッシュしても残ります。
   - en: A member that lacks a successful write cannot win an election.
-    ko: 성공한 쓰기가 빠진 멤버는 리더로 선출될 수 없습니다.
+    ko: 성공한 쓰기를 받지 못한 멤버는 리더로 선출될 수 없습니다.
     ja: 成功した書き込みを持っていないメンバーは、リーダーに選出されません。
   - en: After a timeout, the write may or may not be stored.
     ko: 타임아웃된 쓰기는 저장되었을 수도, 아닐 수도 있습니다.
@@ -115,4 +115,4 @@ recap:
     why:
       en: The others stay plaintext until they are written again.
       ko: 나머지는 다시 쓸 때까지 평문으로 남습니다.
-      ja: ほかは、書き込み直すまで平文のままです。
+      ja: ほかは、書き直すまで平文のままです。

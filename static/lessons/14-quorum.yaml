@@ -125,7 +125,7 @@ steps:
   text:
     en: Repeat the failure that stopped the shop. Two members will be running, as before.
     ko: 상점을 멈추게 했던 장애를 다시 일으켜 보세요. 아까처럼 멤버 2개만 남습니다.
-    ja: ショップを止めた障害を、もう一度起こします。先ほどと同じく、残るのは2台です。
+    ja: ショップを止めた障害を、もう一度起こしてみましょう。先ほどと同じく、残るのは2台です。
   stage: *members
   actions:
   - goal: size(<<down>>) == 1

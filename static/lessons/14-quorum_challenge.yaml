@@ -65,7 +65,7 @@ steps:
     cel: <<removed>> == []
     lost:
       en: 'Removed, and unable to rejoin with its data: {<<removed>>}'
-      ko: '제거되어 기존 데이터로는 다시 참여할 수 없는 멤버: {<<removed>>}'
+      ko: '제거되어 기존 데이터로는 다시 합류할 수 없는 멤버: {<<removed>>}'
       ja: '削除され、既存のデータでは再参加できないメンバー: {<<removed>>}'
   advice:
   - when: <<early>>

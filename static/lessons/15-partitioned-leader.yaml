@@ -24,11 +24,11 @@ steps:
 
       Kubernetes is off, so you write with `etcdctl put KEY VALUE`.
     ko: |-
-      멤버들은 Raft라는 방법으로 합의합니다. 이 화면은 각 멤버의 쓰기 목록인 *Raft 로그*를 보여 줍니다. 리더 선출마다 번호가 붙은 새 *임기*(term)가 시작됩니다.
+      멤버들은 Raft라는 알고리즘으로 합의합니다. 이 화면은 각 멤버의 쓰기 목록인 *Raft 로그*를 보여 줍니다. 리더 선출마다 번호가 붙은 새 *임기*(term)가 시작됩니다.
 
       여기서는 쿠버네티스 없이 `etcdctl put KEY VALUE` 명령으로 씁니다.
     ja: |-
-      メンバーはRaftという方式で合意します。この画面は、各メンバーの書き込みの一覧である*Raftログ*を示します。リーダー選出のたびに、番号付きの新しい*任期*(term)が始まります。
+      メンバーはRaftというアルゴリズムで合意します。この画面は、各メンバーの書き込みの一覧である*Raftログ*を示します。リーダー選出のたびに、番号付きの新しい*任期*(term)が始まります。
 
       ここではKubernetesを使わず、`etcdctl put KEY VALUE`で書き込みます。
   stage: &raft {view: raft}
@@ -70,16 +70,16 @@ steps:
     ja: リーダーは、この書き込みを1つの*ログエントリ*として、各メンバーに*追加*(append)させました。エントリは、クォーラムに届くと*コミット*(確定)されます。
 - title: {en: What if the leader is cut off?, ko: 리더가 고립되면 어떻게 될까요?, ja: 孤立したリーダーへの書き込み}
   text:
-    en: A *network partition* cuts members off from each other. Even the leader's regular sign of life, its *heartbeat*, is lost. Clients can still reach every member.
-    ko: "*네트워크 파티션*이 생기면 멤버끼리 연결이 끊깁니다. 리더가 주기적으로 보내는 생존 신호인 *하트비트*도 닿지 않습니다. 클라이언트는 여전히 모든 멤버에 접속할 수 있습니다."
-    ja: "*ネットワーク分断*が起きると、メンバー同士が通信できなくなります。リーダーが定期的に送る生存の合図、*ハートビート*も届きません。クライアントからは、どのメンバーにも接続できます。"
+    en: A *network partition* cuts members off from each other. Even the leader's regular signal, its *heartbeat*, is lost. Clients can still reach every member.
+    ko: "*네트워크 파티션*이 생기면 멤버끼리 연결이 끊깁니다. 리더가 주기적으로 보내는 생존 신호인 *하트비트*도 전달되지 않습니다. 클라이언트는 여전히 모든 멤버에 접속할 수 있습니다."
+    ja: "*ネットワーク分断*が起きると、メンバー同士が通信できなくなります。リーダーが定期的に送る生存確認の*ハートビート*も届きません。クライアントからは、どのメンバーにも接続できます。"
   stage: *raft
   freeze: true
   predict:
     question:
       en: The leader is cut off, and has not noticed yet. What does it do with a write?
       ko: 리더가 고립되었지만 아직 모릅니다. 쓰기를 받으면 어떻게 할까요?
-      ja: リーダーは孤立したことに、まだ気づいていません。書き込みをどう処理するでしょうか。
+      ja: リーダーは孤立したことに、まだ気付いていません。書き込みをどう処理するでしょうか。
     options:
     - {en: Responds `OK`, ko: "`OK` 응답을 보냄", ja: "`OK`を返す"}
     - {en: Rejects it at once, ko: 즉시 거부함, ja: すぐに拒否する}
@@ -114,7 +114,7 @@ steps:
     lost:
       en: m1 no longer leads. A leader that is left alone soon gives up.
       ko: m1 멤버가 더 이상 리더가 아닙니다. 혼자 남은 리더는 곧 물러납니다.
-      ja: m1は、もうリーダーではありません。孤立したリーダーは、まもなく退きます。
+      ja: m1は、もうリーダーではありません。孤立したリーダーは、まもなく退任します。
   - *running
   advice:
   - when: raft.isolated.exists(name, name != "m1")
@@ -131,7 +131,7 @@ steps:
 
       etcdctl talks to m1, unless you add another address. For m3, add `--endpoints=127.0.0.1:32379`.
     ko: |-
-      리더의 소식이 끊긴 팔로워들은 리더 선출을 시작합니다. 여기서는 평소보다 10배 오래 기다립니다.
+      리더의 메시지를 받지 못한 팔로워들은 리더 선출을 시작합니다. 여기서는 평소보다 10배 오래 기다립니다.
 
       etcdctl은 따로 주소를 주지 않으면 m1에 접속합니다. m3에 접속하려면 `--endpoints=127.0.0.1:32379` 플래그를 붙이세요.
     ja: |-
@@ -172,7 +172,7 @@ steps:
   after:
     en: Two of three are a quorum, so this side commits, in a new term. Only one side can have a quorum.
     ko: 3개 중 2개면 쿼럼을 충족하므로 이쪽은 새 임기에서 커밋합니다. 쿼럼은 한쪽에만 생길 수 있습니다.
-    ja: 3台中2台でクォーラムを満たすので、こちら側は新しい任期でコミットできます。クォーラムになれるのは、片側だけです。
+    ja: 3台中2台でクォーラムを満たすので、こちら側は新しい任期でコミットできます。クォーラムを満たせるのは、片側だけです。
 - title: {en: Which log wins?, ko: 어느 로그가 남을까요?, ja: どちらのログが残るか}
   text:
     en: The two sides now have different entries at the same position.
@@ -183,8 +183,8 @@ steps:
   predict:
     question:
       en: When the partition ends, what happens to `blue`?
-      ko: 파티션이 끝나면 `blue` 항목은 어떻게 될까요?
-      ja: 分断が終わると、`blue`はどうなるでしょうか。
+      ko: 파티션이 복구되면 `blue` 항목은 어떻게 될까요?
+      ja: 分断が解消すると、`blue`はどうなるでしょうか。
     options:
     - {en: It is overwritten, ko: 덮어써서 사라짐, ja: 上書きされて消える}
     - {en: It is committed after `green`, ko: "`green` 다음에 커밋됨", ja: "`green`の後にコミットされる"}
@@ -195,7 +195,7 @@ steps:
       ja: ログが統合されることはありません。m1は、任期の新しいリーダーのログに合わせます。`blue`には`OK`が返っていないので、成功した書き込みは失われていません。
   actions:
   - goal: raft.isolated == []
-    text: {en: End the partition, ko: 파티션을 끝내세요, ja: 分断を解消してください}
+    text: {en: End the partition, ko: 파티션을 복구하세요, ja: 分断を解消してください}
     hints:
     - {en: "Select m1, and press Reconnect.", ko: m1 멤버를 선택하고 ‘다시 연결’을 누르세요., ja: m1を選択し、「再接続」を押してください。}
     solution: [{fault: reconnect, member: m1}]

@@ -103,8 +103,8 @@ recap:
     ko: 고립된 리더는 쓰기를 로그에 추가할 수는 있지만 `OK` 응답은 보내지 않습니다.
     ja: 孤立したリーダーは、書き込みをログに追加できても、`OK`は返しません。
   - en: When the partition ends, the new leader overwrites entries that differ from its own. Logs are never merged.
-    ko: 파티션이 끝나면 새 리더가 자기 로그와 다른 항목을 덮어씁니다. 로그는 병합되지 않습니다.
-    ja: 分断が終わると、新しいリーダーは自分のログと異なるエントリを上書きします。ログが統合されることはありません。
+    ko: 파티션이 복구되면 새 리더가 자기 로그와 다른 항목을 덮어씁니다. 로그는 병합되지 않습니다.
+    ja: 分断が解消すると、新しいリーダーは自分のログと異なるエントリを上書きします。ログが統合されることはありません。
   commands:
   - etcdctl --endpoints=HOST:2379 endpoint status -w table
   - etcdctl --endpoints=HOST:2379 endpoint health

@@ -62,7 +62,7 @@ steps:
       ko: 다른 멤버에서 읽었습니다. m3에서 읽으려면 `--endpoints=127.0.0.1:32379` 플래그를 붙이세요.
       ja: 別のメンバーから読み込みました。m3から読み込むには、`--endpoints=127.0.0.1:32379`を付けます。
   evidence: {view: overview, phase: read-index}
-- title: {en: Can a follower fall behind?, ko: 팔로워가 뒤처질 수 있을까요?, ja: フォロワーを遅れさせる}
+- title: {en: Can a follower fall behind?, ko: 팔로워가 뒤처질 수 있을까요?, ja: フォロワーは遅れることがあるか}
   text:
     en: Make m3 miss a write, while clients can still reach it.
     ko: 클라이언트는 접속할 수 있는 상태에서, m3 멤버가 쓰기를 놓치게 해 봅니다.
@@ -110,7 +110,7 @@ steps:
     right: 3
     why:
       en: m3 cannot reach a leader, so ReadIndex never completes.
-      ko: m3 멤버는 리더에 닿지 못해 ReadIndex를 마칠 수 없습니다.
+      ko: m3 멤버는 리더와 통신하지 못해 ReadIndex를 마칠 수 없습니다.
       ja: m3はリーダーと通信できず、ReadIndexを完了できません。
   actions:
   - goal: new_etcd_requests.exists(r, r.verb == "get" && !r.serializable && r.status in ["DeadlineExceeded", "Unavailable"])
@@ -143,7 +143,7 @@ steps:
   stage: *raft
   actions:
   - goal: new_etcd_requests.exists(r, r.serializable && r.revision == 0 && "blue" in r.values)
-    text: {en: Get the old color out of m3, ko: m3에서 예전 색을 읽어 내세요, ja: m3から、古い色を読み込んでください}
+    text: {en: Get the old color out of m3, ko: m3에서 예전 색을 읽으세요, ja: m3から、古い色を読み込んでください}
     hints:
     - en: Press ↑ in the terminal for the last command, and add the flag.
       ko: 터미널에서 ↑ 키로 이전 명령을 불러와 플래그를 붙이세요.

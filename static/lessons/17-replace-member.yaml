@@ -58,9 +58,9 @@ steps:
   evidence: {output: invalid database}
   after:
     en: Its database in `/var/lib/etcd-3` is damaged. m3 has lost writes that it had confirmed, so it must join again as a new member.
-    ko: "`/var/lib/etcd-3`에 있는 데이터베이스가 손상되었습니다. m3 멤버는 저장했다고 응답한 쓰기를 잃었으므로, 새 멤버로 다시 가입해야 합니다."
+    ko: "`/var/lib/etcd-3`에 있는 데이터베이스가 손상되었습니다. m3 멤버는 저장했다고 응답한 쓰기를 잃었으므로, 새 멤버로 다시 합류해야 합니다."
     ja: "`/var/lib/etcd-3`にあるデータベースが壊れています。m3は保存済みと応答した書き込みを失ったため、新しいメンバーとして参加し直す必要があります。"
-- title: {en: How do you take it out?, ko: 어떻게 빼낼까요?, ja: どうやって取り除くか}
+- title: {en: How do you take it out?, ko: 멤버는 어떻게 제거할까요?, ja: メンバーをどう削除するか}
   text:
     en: The kubelet runs each member from a manifest in `/etc/kubernetes/manifests`. Without `etcd-3.yaml`, it stops trying to start m3.
     ko: kubelet은 `/etc/kubernetes/manifests`에 있는 매니페스트로 각 멤버를 실행합니다. `etcd-3.yaml` 파일이 없으면 m3 멤버를 더 이상 시작하지 않습니다.
@@ -122,7 +122,7 @@ steps:
     en: Remove first, then add. A fourth member would raise the quorum to three, with only two running.
     ko: 먼저 제거하고 나서 추가합니다. 네 번째 멤버를 먼저 넣으면 2개만 실행 중인데 쿼럼이 3이 됩니다.
     ja: 先に削除してから追加します。4台目を先に足すと、稼働は2台なのにクォーラムが3台になります。
-- title: {en: How does a member join?, ko: 멤버는 어떻게 가입할까요?, ja: メンバーはどう参加するか}
+- title: {en: How does a member join?, ko: 멤버는 어떻게 합류할까요?, ja: メンバーはどう参加するか}
   text:
     en: |-
       Add it as a *learner*, which does not count toward the quorum yet.
@@ -145,7 +145,7 @@ steps:
     right: 2
     why:
       en: While a quorum survives, the leader sends a new member everything.
-      ko: 쿼럼이 살아 있으면 리더가 새 멤버에 모든 데이터를 보냅니다.
+      ko: 쿼럼이 유지되고 있으면 리더가 새 멤버에 모든 데이터를 보냅니다.
       ja: クォーラムが残っていれば、リーダーが新しいメンバーにすべてのデータを送ります。
   actions:
   - run: &add etcdctl member add m3 --peer-urls=https://etcd3:2380 --learner
@@ -182,11 +182,11 @@ steps:
   - *others
   - *manifest
   - &learner
-    text: {en: m3 joins as a learner, ko: m3 멤버가 learner로 가입함, ja: m3がlearnerとして参加する}
+    text: {en: m3 joins as a learner, ko: m3 멤버가 learner로 합류함, ja: m3がlearnerとして参加する}
     cel: size(<<new>>) < 2 && <<new>>.all(m, m.learner)
     lost: {en: Another kind of member has been added., ko: 다른 종류의 멤버가 추가되었습니다., ja: 別の種類のメンバーが追加されました。}
   evidence: *picture
-- title: {en: When does it count?, ko: 언제부터 쿼럼에 포함될까요?, ja: いつから数に入るか}
+- title: {en: When does it count?, ko: 언제부터 쿼럼에 포함될까요?, ja: いつクォーラムに加わるか}
   text:
     en: The shop still cannot survive a failure. `etcdctl member promote ID` gives a learner its vote.
     ko: 상점은 아직 장애를 견디지 못합니다. `etcdctl member promote ID` 명령으로 learner를 승격해야 투표권이 생깁니다.
@@ -230,7 +230,7 @@ recap:
     ko: 멤버가 시작되지 않으면 로그의 끝부분부터 읽으세요.
     ja: メンバーが起動しないときは、まずログの末尾を読みます。
   - en: "A member that has lost its data joins again under a new ID: stop it, remove it, empty it, add it, start it, and promote it."
-    ko: 데이터를 잃은 멤버는 새 ID로 다시 가입합니다. 중지, 제거, 데이터 삭제, 추가, 시작, 승격의 순서입니다.
+    ko: 데이터를 잃은 멤버는 새 ID로 다시 합류합니다. 중지, 제거, 데이터 삭제, 추가, 시작, 승격의 순서입니다.
     ja: データを失ったメンバーは、新しいIDで参加し直します。手順は、停止、削除、データの消去、追加、起動、昇格です。
   commands:
   - etcdctl endpoint health --cluster

@@ -8,7 +8,7 @@ minutes: 6
 question:
   en: Why can a list be out of date?
   ko: 목록이 최신이 아닐 수 있는 이유는 무엇일까요?
-  ja: リストが古いことがあるのは、なぜでしょうか。
+  ja: 古いリストが返ることがあるのはなぜ？
 expressions:
   # The ConfigMaps that etcd has and the cache lacks.
   missing: keys("/registry/configmaps/default/").map(k, k.split("/")[4]).filter(name, !(name in cached("configmaps", "default")))
@@ -39,13 +39,13 @@ steps:
   evidence: {output: order-1}
   after:
     en: The orders came from the cache. etcd sent only its current revision, so that the cache could check that it was up to date.
-    ko: 주문 목록은 캐시에서 나왔습니다. etcd는 캐시가 최신인지 확인할 수 있도록 현재 리비전만 보냈습니다.
+    ko: 주문 목록은 캐시에서 읽었습니다. etcd는 캐시가 최신인지 확인할 수 있도록 현재 리비전만 보냈습니다.
     ja: 注文はキャッシュから返されました。etcdが送ったのは、キャッシュが最新かどうかを確かめるための現在のリビジョンだけです。
 - title: {en: What if the cache falls behind?, ko: 캐시가 뒤처지면 어떻게 될까요?, ja: キャッシュが遅れたら}
   text:
     en: etcd reports each write to the cache. A busy server can delay those updates. Here, you suspend them.
-    ko: etcd는 쓰기가 있을 때마다 캐시에 알립니다. 서버가 바쁘면 이 갱신이 늦어질 수 있습니다. 여기서는 직접 멈춰 봅니다.
-    ja: etcdは、書き込みのたびにキャッシュへ通知します。サーバーが忙しいと、この更新は遅れることがあります。ここでは手動で止めます。
+    ko: etcd는 쓰기가 있을 때마다 캐시에 알립니다. 서버의 부하가 높으면 이 갱신이 늦어질 수 있습니다. 여기서는 직접 멈춰 봅니다.
+    ja: etcdは、書き込みのたびにキャッシュへ通知します。サーバーの負荷が高いと、この更新は遅れることがあります。ここでは手動で止めます。
   stage: *cache
   actions:
   - control: {hold: reflector}
@@ -70,11 +70,11 @@ steps:
     en: etcd has the order, but the cache does not.
     ko: 이 주문은 etcd에는 있지만 캐시에는 없습니다.
     ja: この注文はetcdにはありますが、キャッシュにはありません。
-- title: {en: What does the dashboard show?, ko: 대시보드에는 무엇이 보일까요?, ja: ダッシュボードの表示は}
+- title: {en: What does the dashboard show?, ko: 대시보드에는 무엇이 보일까요?, ja: ダッシュボードには何が出るか}
   text:
     en: The script `dashboard.sh` lists your orders. For speed, its request ends in `resourceVersion=0`, which means "do not check with etcd".
     ko: "`dashboard.sh` 스크립트는 주문 목록을 보여 줍니다. 속도를 위해 요청 끝에 `resourceVersion=0` 조건을 붙이는데, ‘etcd에 확인하지 않아도 된다’는 뜻입니다."
-    ja: "`dashboard.sh`は、注文のリストを表示するスクリプトです。速さのため、リクエストの末尾に`resourceVersion=0`を付けています。「etcdへの確認は不要」という意味です。"
+    ja: "`dashboard.sh`は、注文のリストを表示するスクリプトです。高速化のため、リクエストの末尾に`resourceVersion=0`を付けています。「etcdへの確認は不要」という意味です。"
   stage: {view: overview, tab: keys, key: /registry/configmaps/default/, cache: configmaps, open: ~/dashboard.sh}
   predict:
     question: {en: What does it print?, ko: 무엇이 출력될까요?, ja: 何が出力されるでしょうか。}
@@ -99,7 +99,7 @@ steps:
     lost: {en: It has caught up., ko: 캐시가 따라잡았습니다., ja: キャッシュが追いつきました。}
   claims: ['<<missing>> != []']
   evidence: {output: order-1}
-- title: {en: Is `kubectl get` stale too?, ko: "`kubectl get` 결과도 오래되었을까요?", ja: "`kubectl get`も古いのか"}
+- title: {en: Is `kubectl get` stale too?, ko: "`kubectl get`도 오래된 목록을 보여 줄까요?", ja: "`kubectl get`の結果も古いのか"}
   text:
     en: The cache is still behind. `kubectl get` sends the same request, but without `resourceVersion=0`.
     ko: 캐시는 아직 뒤처져 있습니다. `kubectl get` 명령은 같은 요청을 `resourceVersion=0` 조건 없이 보냅니다.

@@ -2,7 +2,7 @@ format: 1
 id: cache-challenge
 challenge: true
 follows: cache
-title: {en: Expose a stale list, ko: 오래된 목록 밝혀내기, ja: 古いリストを見抜く}
+title: {en: Expose a stale list, ko: 오래된 목록 찾아내기, ja: 古いリストを見抜く}
 track: reads
 essential: true
 minutes: 4
@@ -100,7 +100,7 @@ refused:
 recap:
   points:
   - en: Most lists come from the watch cache, which can fall behind etcd.
-    ko: 목록은 대부분 워치 캐시에서 나오며, 캐시는 etcd보다 뒤처질 수 있습니다.
+    ko: 목록은 대부분 워치 캐시에서 읽으며, 캐시는 etcd보다 뒤처질 수 있습니다.
     ja: リストの大半はWatchキャッシュから返されます。キャッシュは、etcdより遅れることがあります。
   - en: "`kubectl get` first checks the cache against etcd's revision."
     ko: "`kubectl get` 명령으로 조회하면 먼저 캐시를 etcd의 리비전과 비교합니다."
@@ -122,5 +122,5 @@ recap:
     right: 2
     why:
       en: etcd may still finish it when a quorum returns.
-      ko: 쿼럼이 돌아오면 etcd가 그 쓰기를 마무리할 수도 있습니다.
-      ja: クォーラムが戻ると、etcdがその書き込みを完了させることがあります。
+      ko: 쿼럼이 회복되면 etcd가 그 쓰기를 확정할 수도 있습니다.
+      ja: クォーラムが回復すると、etcdがその書き込みを確定させることがあります。

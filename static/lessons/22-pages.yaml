@@ -71,7 +71,7 @@ steps:
       ko: "`--from-file` 플래그가 없으면 `big` 컨피그맵이 너무 작습니다. 삭제하고 다시 만드세요."
       ja: "`--from-file`がないと、`big`が小さすぎます。削除して作り直してください。"
   - when: key("/registry/configmaps/default/big") == null && keys("/registry/configmaps/default/") != []
-    text: {en: Name it `big`., ko: "`big` 이름으로 생성하세요.", ja: 名前は`big`にしてください。}
+    text: {en: Name it `big`., ko: "이름을 `big`으로 지정하세요.", ja: 名前は`big`にしてください。}
   evidence: {page: {key: /registry/configmaps/default/big}}
   claims: ['page("/registry/configmaps/default/big").overflow > 1']
   after:

@@ -45,7 +45,7 @@ steps:
     text:
       en: A member has raised an *alarm*. List it.
       ko: 멤버에서 *알람*이 발생했습니다. 알람 목록을 조회하세요.
-      ja: メンバーが*アラーム*を出しました。一覧を表示してください。
+      ja: メンバーで*アラーム*が発生しました。一覧を表示してください。
   - enter: '["NOSPACE", "alarm:NOSPACE"]'
     text: {en: What is the alarm called?, ko: 알람의 이름은 무엇인가요?, ja: アラームの名前は何ですか。}
     hints:
@@ -68,8 +68,8 @@ steps:
   evidence: &sizes {part: sizes}
   after:
     en: While the alarm is on, the whole cluster accepts only reads and deletes.
-    ko: 알람이 켜져 있는 동안 클러스터 전체가 읽기와 삭제만 받습니다.
-    ja: アラームが出ている間、クラスター全体が読み込みと削除しか受け付けません。
+    ko: 알람이 해제될 때까지 클러스터 전체가 읽기와 삭제만 받습니다.
+    ja: アラームの発生中は、クラスター全体が読み込みと削除しか受け付けません。
 - title: {en: What does compaction free?, ko: 컴팩션은 무엇을 비울까요?, ja: コンパクションが解放するもの}
   text:
     en: "`etcdctl compact REVISION` discards the history before that revision, on every member."
@@ -113,8 +113,8 @@ steps:
   - when: compacted > 0 && size(history("/registry/configmaps/default/big")) >= 3
     text:
       en: That revision was too early. Compact again, at {<<big>>.mod_revision}.
-      ko: 너무 이른 리비전입니다. 리비전 {<<big>>.mod_revision}에서 다시 컴팩션하세요.
-      ja: そのリビジョンでは早すぎます。{<<big>>.mod_revision}で、もう一度コンパクションしてください。
+      ko: 너무 오래된 리비전입니다. 리비전 {<<big>>.mod_revision}에서 다시 컴팩션하세요.
+      ja: そのリビジョンでは古すぎます。{<<big>>.mod_revision}で、もう一度コンパクションしてください。
   evidence: *sizes
 - title: {en: How does the file shrink?, ko: 파일은 어떻게 줄일까요?, ja: ファイルを小さくする方法}
   text:
@@ -145,19 +145,19 @@ steps:
 - title: {en: Can the shop take orders again?, ko: 상점은 다시 주문을 받을 수 있을까요?, ja: ショップは注文を再開できるか}
   text:
     en: Every file has room now, but an alarm never ends by itself.
-    ko: 이제 모든 파일에 여유가 있습니다. 하지만 알람은 저절로 꺼지지 않습니다.
-    ja: どのファイルにも空きができました。ただし、アラームが自動で止まることはありません。
+    ko: 이제 모든 파일에 여유가 있습니다. 하지만 알람은 저절로 해제되지 않습니다.
+    ja: どのファイルにも空きができました。ただし、アラームが自動で解除されることはありません。
   stage: *file
   actions:
   - goal: alarms == []
     text:
       en: Turn it off. `etcdctl alarm --help` shows how
-      ko: 알람을 끄세요. 방법은 `etcdctl alarm --help`에 나옵니다
+      ko: 알람을 해제하세요. 방법은 `etcdctl alarm --help`에 나옵니다
       ja: アラームを解除してください。方法は`etcdctl alarm --help`で分かります
     hints:
     - {en: "`etcdctl alarm disarm`", ko: "`etcdctl alarm disarm`", ja: "`etcdctl alarm disarm`"}
     solution: &disarm [etcdctl alarm disarm]
-    taps: [{text: {en: Turn it off, ko: 알람 끄기, ja: 解除する}, moves: *disarm}]
+    taps: [{text: {en: Turn it off, ko: 알람 해제, ja: 解除する}, moves: *disarm}]
   - goal: <<orders>>.exists(r, r.code == 201)
     text: {en: Create the ConfigMap `order-1`, ko: "`order-1` 컨피그맵을 생성하세요", ja: ConfigMap `order-1`を作成してください}
     hints:
@@ -170,7 +170,7 @@ steps:
   evidence: {output: created}
   after:
     en: "The order matters: compact, defragment every member, and then disarm."
-    ko: 순서가 중요합니다. 컴팩션하고, 모든 멤버를 조각 모음한 뒤, 알람을 끕니다.
+    ko: 순서가 중요합니다. 컴팩션하고, 모든 멤버를 조각 모음한 뒤, 알람을 해제합니다.
     ja: 順序が大切です。コンパクション、全メンバーのデフラグ、アラームの解除の順に行います。
 also:
 - {step: 3, moves: [etcdctl defrag, "etcdctl defrag --endpoints=127.0.0.1:22379,127.0.0.1:32379"]}

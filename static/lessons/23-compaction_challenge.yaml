@@ -116,7 +116,7 @@ recap:
   points:
   - en: Compaction drops the history before a revision, on all members and for good. It frees pages, but the file keeps its size.
     ko: 컴팩션은 지정한 리비전보다 앞선 이력을 모든 멤버에서 영구히 버립니다. 페이지는 비워지지만 파일 크기는 그대로입니다.
-    ja: コンパクションは、指定したリビジョンより前の履歴を全メンバーから完全に捨てます。ページは空きますが、ファイルサイズは変わりません。
+    ja: コンパクションは、指定したリビジョンより前の履歴を全メンバーから完全に破棄します。ページは空きますが、ファイルサイズは変わりません。
   - en: Defragmentation shrinks one member's file, and blocks that member meanwhile. Do one at a time.
     ko: 조각 모음은 멤버 하나의 파일을 줄이며, 그동안 그 멤버는 요청을 처리하지 못합니다. 한 번에 하나씩 실행하세요.
     ja: デフラグは1台のメンバーのファイルを小さくし、その間そのメンバーは応答しません。1台ずつ実行してください。

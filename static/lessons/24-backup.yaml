@@ -149,7 +149,7 @@ steps:
       en: It has been reloaded, and the last step needs the old one.
       ko: 캐시를 다시 읽었습니다. 마지막에 예전 캐시가 필요합니다.
       ja: キャッシュが読み直されました。最後のステップには、古いキャッシュが必要です。
-  - text: {en: etcd moves only to a directory with data, ko: etcd가 데이터가 있는 디렉터리로만 옮겨 감, ja: etcdの移動先にデータがある}
+  - text: {en: etcd moves only to a directory with data, ko: etcd의 새 디렉터리에 데이터가 있음, ja: etcdの新しいディレクトリにデータがある}
     cel: '!<<pointed>> || commands.exists(c, c.status == 0 && c.line.matches("snapshot restore.*restored"))'
     lost: {en: Unpack the snapshot first., ko: 먼저 스냅샷을 풀어야 합니다., ja: 先にスナップショットを展開してください。}
   advice:
@@ -167,7 +167,7 @@ steps:
 - title: {en: What does a list show?, ko: 목록에는 무엇이 나올까요?, ja: リストには何が出るか}
   text:
     en: The watch cache has heard nothing of the restore. `kubectl get` trusts a cache that has reached etcd's revision.
-    ko: 워치 캐시는 복원 사실을 전혀 모릅니다. `kubectl get`은 캐시가 etcd의 리비전에 도달해 있으면 그 캐시를 믿습니다.
+    ko: 워치 캐시에는 복원 사실이 전달되지 않습니다. `kubectl get`은 캐시가 etcd의 리비전에 도달해 있으면 최신으로 간주합니다.
     ja: Watchキャッシュには、復元のことは何も伝わっていません。`kubectl get`は、キャッシュがetcdのリビジョンに追いついていれば、最新とみなします。
   stage: *orders
   freeze: true

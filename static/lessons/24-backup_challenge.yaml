@@ -43,7 +43,7 @@ steps:
     starts: processes.filter(p, p.name == "kube-apiserver")[0].starts
     etcd_starts: <<etcd_starts>>
   goals:
-  - text: {en: "etcd has `<<app>>`, from the newest snapshot that contains it", ko: "etcd에 가장 최신 스냅샷의 `<<app>>` 컨피그맵이 있음", ja: "etcdに、残っている中で最新の`<<app>>`がある"}
+  - text: {en: "etcd has `<<app>>`, from the newest snapshot that contains it", ko: "etcd에 가장 최근 스냅샷의 `<<app>>` 컨피그맵이 있음", ja: "etcdに、残っている中で最新の`<<app>>`がある"}
     cel: leader != "" && <<original>> && key("/registry/configmaps/default/report-<<last>>").create_revision == was.report
     now:
       en: '{string(leader == "" ? "wait for etcd to restart." : <<stored>> == null ? "etcd does not have it." : !<<original>> ? "a new object has its name." : key("/registry/configmaps/default/report-<<last>>") == null ? "it is back, but a newer snapshot has it too." : "it is back.")}'
@@ -78,8 +78,8 @@ steps:
   - when: <<original>> && last_command.exists(c, c.line.matches("get (cm|configmap)") && c.output.contains("report-") && !c.output.contains("<<app>>"))
     text:
       en: The watch cache has not seen the restore. Restart the API server, and list again.
-      ko: 워치 캐시가 복원을 모릅니다. API 서버를 재시작하고 목록을 다시 조회하세요.
-      ja: Watchキャッシュは復元を知りません。APIサーバーを再起動してから、もう一度リストを取得してください。
+      ko: 워치 캐시에 복원이 반영되지 않았습니다. API 서버를 재시작하고 목록을 다시 조회하세요.
+      ja: Watchキャッシュに復元が反映されていません。APIサーバーを再起動してから、もう一度リストを取得してください。
   hints:
   - en: A snapshot contains the writes up to its revision. The picture shows the revision of the delete.
     ko: 스냅샷에는 그 리비전까지의 쓰기가 들어 있습니다. 삭제된 리비전은 그림에 나옵니다.
@@ -127,7 +127,7 @@ recap:
     ja: 復元すると、クラスター全体がスナップショットのリビジョンに戻ります。それより後の書き込みはすべて失われます。
   - en: etcdutl only writes a directory. Point etcd at it, and restart the API servers, controllers and kubelets, which all have caches.
     ko: etcdutl은 디렉터리를 만들 뿐입니다. etcd가 그 디렉터리를 쓰게 하고, 캐시를 가진 API 서버, 컨트롤러, kubelet을 재시작하세요.
-    ja: etcdutlはディレクトリを作るだけです。etcdをそこに向け、キャッシュを持つAPIサーバー、コントローラー、kubeletを再起動してください。
+    ja: etcdutlはディレクトリを作るだけです。etcdがそのディレクトリを使うよう設定し、キャッシュを持つAPIサーバー、コントローラー、kubeletを再起動してください。
   - en: A snapshot has no certificates or encryption keys. Back those up separately.
     ko: 스냅샷에는 인증서와 암호화 키가 없습니다. 따로 백업하세요.
     ja: スナップショットに証明書と暗号鍵は含まれません。別にバックアップしてください。

@@ -19,7 +19,7 @@ steps:
   text:
     en: "The shop is closed for the night. The kubelet still shows that its node is alive, by rewriting a small object: a *Lease*."
     ko: 밤이 되어 상점이 문을 닫았습니다. 그래도 kubelet은 노드가 살아 있음을 알리려고 *리스(Lease)*라는 작은 오브젝트를 계속 다시 씁니다.
-    ja: 夜になり、ショップは休業中です。それでもkubeletは、ノードが生きていると示すため、*Lease*という小さなオブジェクトを書き直し続けます。
+    ja: 夜になり、ショップは休業中です。それでもkubeletは、ノードが稼働中であることを示すため、*Lease*という小さなオブジェクトを書き直し続けます。
   stage: &lease {view: overview, tab: versions, key: /registry/leases/kube-node-lease/node-1, field: spec.renewTime}
   freeze: true
   sequence: true
@@ -81,11 +81,11 @@ steps:
     en: The number of objects decides the initial size. The rate of change decides the growth.
     ko: 오브젝트 수는 처음 크기를, 변경 빈도는 증가 속도를 결정합니다.
     ja: オブジェクトの数が最初のサイズを決め、変更の頻度が増加の速さを決めます。
-- title: {en: What stops the growth?, ko: 증가를 어떻게 멈출까요?, ja: 増加を止めるには}
+- title: {en: What stops the growth?, ko: 파일이 더 커지지 않게 하려면?, ja: 肥大化を止めるには}
   text:
     en: The API server can compact regularly. The default interval is `5m`, but the shop's manifest says `0`, which means never.
     ko: API 서버는 주기적으로 컴팩션할 수 있습니다. 기본 주기는 `5m`이지만, 상점의 매니페스트에는 컴팩션하지 않는다는 뜻인 `0`이 적혀 있습니다.
-    ja: APIサーバーは、定期的にコンパクションできます。デフォルトの間隔は`5m`ですが、ショップのマニフェストは、実行しないという意味の`0`です。
+    ja: APIサーバーは、定期的にコンパクションできます。デフォルトの間隔は`5m`ですが、ショップのマニフェストでは、無効を意味する`0`になっています。
   stage:
     {view: overview, tab: versions, key: /registry/leases/kube-node-lease/node-1, field: spec.renewTime, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 23}
   remember: {manifest: <<manifest>>}
@@ -111,6 +111,6 @@ steps:
   after:
     en: Each compaction keeps the last interval, so one to two intervals of history remain. New writes reuse the free pages, and the file stops growing.
     ko: 컴팩션은 마지막 한 주기를 남기므로, 이력은 한 주기에서 두 주기만큼 남습니다. 새 쓰기가 빈 페이지를 다시 쓰기 때문에 파일은 더 커지지 않습니다.
-    ja: コンパクションは直近の1間隔を残すので、履歴は1〜2間隔分になります。新しい書き込みは空きページを再利用するため、ファイルの増加は止まります。
+    ja: コンパクションは直近の間隔1回分を残すため、履歴は間隔の1〜2倍の長さになります。新しい書き込みは空きページを再利用するため、ファイルはそれ以上大きくなりません。
 refused:
 - {step: 3, goal: 1, moves: [sed -i 's/compaction-interval=0/compaction-interval=20/' /etc/kubernetes/manifests/kube-apiserver.yaml]}

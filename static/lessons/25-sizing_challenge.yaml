@@ -2,7 +2,7 @@ format: 1
 id: sizing-challenge
 challenge: true
 follows: sizing
-title: {en: Stop the growth, ko: 파일 증가 멈추기, ja: ファイルの増加を止める}
+title: {en: Stop the growth, ko: 파일 크기 증가 막기, ja: ファイルの肥大化を止める}
 track: operations
 focused: true
 minutes: 5
@@ -54,7 +54,7 @@ steps:
     now:
       en: '{string(<<compacts>> ? "it has." : <<interval>>[size(<<interval>>) - 1] == "0" ? "compaction is off." : "wait for two intervals.")}'
       ko: '{string(<<compacts>> ? "컴팩션했습니다." : <<interval>>[size(<<interval>>) - 1] == "0" ? "컴팩션이 꺼져 있습니다." : "두 주기 동안 기다리세요.")}'
-      ja: '{string(<<compacts>> ? "完了しました。" : <<interval>>[size(<<interval>>) - 1] == "0" ? "コンパクションは無効です。" : "2間隔分、待ってください。")}'
+      ja: '{string(<<compacts>> ? "完了しました。" : <<interval>>[size(<<interval>>) - 1] == "0" ? "コンパクションは無効です。" : "間隔2回分の時間、待ってください。")}'
   keep:
   - text: {en: All 4 ConfigMaps exist, ko: 컨피그맵 4개가 모두 있음, ja: 4個のConfigMapがすべて存在する}
     cel: was.configmaps.all(k, key(k) != null)
@@ -73,7 +73,7 @@ steps:
   hints:
   - en: List the keys below `/registry/configmaps/`, and compare their `Version`. The history is one to two intervals long.
     ko: "`/registry/configmaps/` 아래의 키를 조회해 `Version` 값을 비교하세요. 이력의 길이는 한 주기에서 두 주기입니다."
-    ja: "`/registry/configmaps/`以下のキーを表示し、`Version`を比べてください。履歴の長さは1〜2間隔です。"
+    ja: "`/registry/configmaps/`以下のキーを表示し、`Version`を比べてください。履歴の長さは間隔の1〜2倍です。"
   - en: Set `--etcd-compaction-interval=<<least>>s`, press Save, and wait.
     ko: "`--etcd-compaction-interval=<<least>>s`로 바꾸고 ‘저장’을 누른 뒤 기다리세요."
     ja: "`--etcd-compaction-interval=<<least>>s`に変更して「保存」を押し、待ってください。"

@@ -32,7 +32,7 @@ steps:
   predict:
     question: {en: You stop etcd. What happens to the Pods?, ko: etcd를 중지하면 파드는 어떻게 될까요?, ja: etcdを停止すると、Podはどうなるでしょうか。}
     options:
-    - {en: The kubelet stops them, ko: kubelet이 중지함, ja: kubeletが停止する}
+    - {en: The kubelet stops them, ko: kubelet이 파드를 중지함, ja: kubeletがPodを止める}
     - {en: They restart again and again, ko: 재시작을 반복함, ja: 再起動を繰り返す}
     - {en: They keep running, ko: 계속 실행됨, ja: 動き続ける}
     right: 3
@@ -58,7 +58,7 @@ steps:
     typed: true
     text:
       en: kubectl needs etcd, but `crictl` asks the node itself.
-      ko: kubectl에는 etcd가 필요하지만, `crictl`은 노드에 직접 묻습니다.
+      ko: kubectl에는 etcd가 필요하지만, `crictl`은 노드를 직접 조회합니다.
       ja: kubectlにはetcdが必要ですが、`crictl`はノードに直接問い合わせます。
   - enter: size(<<pods>>)
     text:
@@ -135,12 +135,12 @@ steps:
 - title: {en: What about the controllers?, ko: 컨트롤러는 어떻게 될까요?, ja: コントローラーはどうなるか}
   text:
     en: The scheduler and the controllers work only while they can renew a *Lease*, a lock that is stored in etcd. `crictl logs ID` prints a container's messages.
-    ko: 스케줄러와 컨트롤러는 etcd에 저장되는 락인 *리스(Lease)*를 갱신할 수 있을 때만 일합니다. 컨테이너의 메시지는 `crictl logs ID` 명령으로 봅니다.
-    ja: スケジューラーとコントローラーは、etcdに保存されるロックである*Lease*を更新できる間だけ働きます。コンテナのメッセージは、`crictl logs ID`で表示できます。
+    ko: 스케줄러와 컨트롤러는 etcd에 저장되는 락인 *리스(Lease)*를 갱신할 수 있을 때만 동작합니다. 컨테이너의 메시지는 `crictl logs ID` 명령으로 봅니다.
+    ja: スケジューラーとコントローラーは、etcdに保存されるロックである*Lease*を更新できる間だけ動作します。コンテナのメッセージは、`crictl logs ID`で表示できます。
   stage: *pods
   actions:
   - wait: <<starts>> > was.starts
-    text: {en: Wait until the scheduler has given up, ko: 스케줄러가 포기할 때까지 기다리세요, ja: スケジューラーがあきらめるまで待ってください}
+    text: {en: Wait until the scheduler has given up, ko: 스케줄러가 스스로 종료할 때까지 기다리세요, ja: スケジューラーが自ら終了するまで待ってください}
   - run: crictl ps -a
     typed: true
     text: {en: List the containers that have exited too, ko: 종료된 컨테이너도 함께 조회하세요, ja: 終了したコンテナも含めて一覧表示してください}
@@ -162,7 +162,7 @@ steps:
 - title: {en: What happens when etcd returns?, ko: etcd가 돌아오면 어떻게 될까요?, ja: etcdが戻るとどうなるか}
   text:
     en: etcd's data is intact, so you need no backup.
-    ko: etcd의 데이터는 멀쩡하므로 백업은 필요 없습니다.
+    ko: etcd의 데이터는 온전하므로 백업은 필요 없습니다.
     ja: etcdのデータは無事なので、バックアップは要りません。
   stage: *pods
   remember: {lists: <<lists>>}

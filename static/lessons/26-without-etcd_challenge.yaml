@@ -31,7 +31,7 @@ steps:
   text:
     en: Since a change on the control plane, kubectl times out. Count the running Pods of the Deployment `cart`, and repair the cluster. Then scale `cart` to 8 replicas.
     ko: 컨트롤 플레인을 변경한 뒤로 kubectl이 타임아웃됩니다. `cart` 디플로이먼트의 파드가 몇 개나 실행 중인지 보고하고 클러스터를 복구하세요. 그런 다음 레플리카를 8개로 늘리세요.
-    ja: コントロールプレーンを変更してから、kubectlがタイムアウトします。Deployment `cart`のPodがいくつ動いているかを報告し、クラスターを復旧してください。その後、レプリカを8個に増やします。
+    ja: コントロールプレーンを変更してから、kubectlがタイムアウトします。Deployment `cart`のPodがいくつ動いているかを報告し、クラスターを復旧してください。その後、レプリカを8個に増やしてください。
   stage: {view: overview, tab: keys, key: /registry/pods/default/, open: /etc/kubernetes/manifests/etcd.yaml}
   status: true
   remember:

@@ -9,7 +9,7 @@ minutes: 10
 question:
   en: Reads work, but nothing can be created or changed. Can you restore writes without losing data?
   ko: 읽기는 되지만 아무것도 생성하거나 변경할 수 없습니다. 데이터를 잃지 않고 쓰기를 되살릴 수 있을까요?
-  ja: 読み込みはできますが、作成も変更もできません。データを失わずに、書き込みを復旧できるでしょうか。
+  ja: 読み込めるのに、作成も変更もできない。データを失わずに復旧できる？
 variables:
 - {name: culprit, kind: choice, default: report, choices: [report, ledger, stock]}
 expressions:
@@ -39,7 +39,7 @@ steps:
   goals:
   - text:
       en: Which etcd member reported the problem? Enter its ID. If several did, enter any one.
-      ko: 문제를 보고한 etcd 멤버는 무엇일까요? 멤버 ID를 입력하세요. 여럿이면 하나만 입력하세요.
+      ko: 어느 etcd 멤버가 문제를 보고했을까요? 멤버 ID를 입력하세요. 여럿이면 하나만 입력하세요.
       ja: 問題を報告したetcdメンバーはどれでしょうか。メンバーIDを入力してください。複数ある場合は、どれか1つで構いません。
     enter: was.reporters.map(m, m.id) + was.reporters.map(m, m.decimal_id) + was.reporters.map(m, "memberID:" + m.decimal_id)
     wrong:
@@ -104,13 +104,13 @@ steps:
     ja: 書き込みのエラーは、etcdが返しています。`etcdctl alarm list`を実行してください。
   - en: A member's database file reached its quota and raised the `NOSPACE` alarm. Now the whole cluster accepts only reads and deletes. The current objects are far smaller than the file.
     ko: 한 멤버의 데이터베이스 파일이 쿼터에 도달해 `NOSPACE` 알람이 발생했습니다. 이제 클러스터 전체가 읽기와 삭제만 받습니다. 현재 오브젝트를 모두 합쳐도 파일보다 훨씬 작습니다.
-    ja: あるメンバーのデータベースファイルがクォータに達し、`NOSPACE`アラームが発生しました。クラスター全体が読み込みと削除しか受け付けません。現在のオブジェクトの合計は、ファイルよりはるかに小さい値です。
+    ja: あるメンバーのデータベースファイルがクォータに達し、`NOSPACE`アラームが発生しました。クラスター全体が読み込みと削除しか受け付けません。現在のオブジェクトをすべて合わせても、ファイルのサイズには遠く及びません。
   - en: Every write stores the whole value again. In the picture, one ConfigMap has a much later revision than the others.
     ko: 쓰기는 매번 값 전체를 다시 저장합니다. 그림에서 컨피그맵 하나만 리비전이 훨씬 큽니다.
     ja: 書き込みのたびに、値全体が保存されます。図では、1つのConfigMapだけリビジョンがずっと新しくなっています。
   - en: Drop the old revisions, then shrink the file of every member to less than half of the quota. The alarm does not clear itself.
     ko: 이전 리비전을 버린 다음 모든 멤버의 파일을 쿼터의 절반 미만으로 줄이세요. 알람은 저절로 해제되지 않습니다.
-    ja: 古いリビジョンを捨ててから、全メンバーのファイルをクォータの半分未満に縮めてください。アラームは自動では解除されません。
+    ja: 古いリビジョンを破棄してから、全メンバーのファイルをクォータの半分未満に縮めてください。アラームは自動では解除されません。
   - en: |-
       Run these in order, and then create a ConfigMap:
       `etcdctl compact {key("/registry/configmaps/default/<<culprit>>").mod_revision}`
@@ -166,12 +166,12 @@ recap:
     ja: kube-apiserverのコンパクションが無効なまま、1個のConfigMapが繰り返し書き込まれました。古いリビジョンがetcdのクォータを使い切り、`NOSPACE`アラームが発生しました。
   - en: Compact, defragment every member, and then disarm the alarm. Deleting an object frees nothing until a compaction.
     ko: 컴팩션하고, 모든 멤버를 조각 모음한 뒤 알람을 해제합니다. 오브젝트를 삭제해도 컴팩션 전에는 공간이 생기지 않습니다.
-    ja: コンパクション、全メンバーのデフラグメンテーション、アラームの解除の順に行います。オブジェクトを削除しても、コンパクションまでは空きができません。
+    ja: コンパクション、全メンバーのデフラグ、アラームの解除の順に行います。オブジェクトを削除しても、コンパクションまでは空きができません。
   - en: To prevent it, do not set `--etcd-compaction-interval=0`, fix the client, and alert on the file size well before the quota.
-    ko: 재발을 막으려면 `--etcd-compaction-interval=0` 설정을 없애고, 클라이언트를 고치고, 파일이 쿼터에 가까워지기 전에 경보를 받도록 하세요.
+    ko: 재발을 막으려면 `--etcd-compaction-interval=0` 설정을 없애고, 클라이언트를 고치고, 파일이 쿼터에 가까워지기 전에 알림을 받도록 하세요.
     ja: 再発を防ぐには、`--etcd-compaction-interval=0`の指定をやめ、クライアントを修正し、ファイルがクォータに近づく前にアラートを出してください。
   commands:
   - etcdctl endpoint status --cluster -w table
-  - etcdctl compaction --physical REVISION
+  - etcdctl compact --physical REVISION
   - etcdctl defrag --cluster
   - etcdctl alarm disarm

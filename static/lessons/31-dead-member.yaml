@@ -9,7 +9,7 @@ minutes: 10
 question:
   en: Kubernetes works, but an etcd alert has been firing since last night's maintenance. Can you clear it?
   ko: 쿠버네티스는 동작하지만 어젯밤 유지 보수 작업 이후 etcd 알림이 계속 울립니다. 해결할 수 있을까요?
-  ja: Kubernetesは動いていますが、昨夜のメンテナンス以降、etcdのアラートが続いています。解消できるでしょうか。
+  ja: Kubernetesは動いているのに、昨夜のメンテナンスからetcdのアラートが止まらない。解消できる？
 variables:
 - {name: member, kind: choice, default: 3, choices: [2, 3]}
 expressions:
@@ -37,7 +37,7 @@ steps:
   text:
     en: Since last night's maintenance, monitoring has reported an unhealthy etcd endpoint. No user has noticed anything yet. Find out what is wrong, and fix it.
     ko: 어젯밤 유지 보수 작업 이후 모니터링에 비정상 etcd 엔드포인트가 보고되고 있습니다. 사용자는 아직 이상을 느끼지 못합니다. 원인을 찾아 해결하세요.
-    ja: 昨夜のメンテナンス以降、監視が異常なetcdエンドポイントを報告しています。利用者はまだ何も気付いていません。原因を調べて、修復してください。
+    ja: 昨夜のメンテナンス以降、監視でetcdエンドポイントの異常が検知されています。利用者はまだ何も気付いていません。原因を調べて、修復してください。
   stage: {view: overview, tab: copies, key: /registry/configmaps/default/orders, field: data.count}
   remember:
     revision: revision
@@ -251,9 +251,6 @@ recap:
   - en: m<<member>> had lost its data directory. Such a member must join again under a new ID. While a quorum survives, the leader sends it the data, and no backup is needed.
     ko: 원인은 m<<member>> 멤버의 데이터 디렉터리 유실이었습니다. 이런 멤버는 새 ID로 다시 합류해야 합니다. 쿼럼이 남아 있으면 리더가 데이터를 보내 주므로 백업은 필요 없습니다.
     ja: 原因は、m<<member>>のデータディレクトリの消失でした。このようなメンバーは、新しいIDで参加し直す必要があります。クォーラムが残っていればリーダーがデータを送るため、バックアップは不要です。
-  - en: Remove first, then add. A fourth voting member would raise the quorum to three, with only two running.
-    ko: 먼저 제거한 다음 추가하세요. 네 번째 투표 멤버를 추가하면 실행 중인 멤버는 2개인데 쿼럼은 3이 됩니다.
-    ja: 先に削除してから追加します。4台目の投票メンバーを追加すると、稼働中は2台なのにクォーラムが3になります。
   - en: Users do not notice the first failure, but the second stops all writes. Alert on every member, and check them all after maintaining each host.
     ko: 첫 번째 장애는 사용자가 느끼지 못하지만 두 번째 장애는 모든 쓰기를 멈춥니다. 멤버마다 알림을 설정하고, 호스트 하나를 작업할 때마다 모든 멤버를 확인하세요.
     ja: 1台目の障害に利用者は気付きませんが、2台目で書き込みがすべて止まります。メンバーごとにアラートを設定し、ホストを1台メンテナンスするたびに全メンバーを確認してください。

@@ -10,7 +10,7 @@ minutes: 8
 question:
   en: Nothing is down, but writes have become slow. Can you find the cause, and make them fast again?
   ko: 멈춘 것은 없는데 쓰기가 느려졌습니다. 원인을 찾아 다시 빠르게 만들 수 있을까요?
-  ja: 何も停止していないのに、書き込みが遅くなりました。原因を見つけて、元の速さに戻せるでしょうか。
+  ja: 何も止まっていないのに、書き込みが遅い。原因を見つけて元に戻せる？
 variables:
 - {name: member, kind: choice, default: 3, choices: [2, 3]}
 expressions:
@@ -34,7 +34,7 @@ setup:
 - {fault: slow-disk, member: m<<member>>, fsync: 150ms}
 - sleep: 25s
 steps:
-- title: {en: Make writes fast again, ko: 쓰기 속도 되돌리기, ja: 書き込みの速さを取り戻す}
+- title: {en: Make writes fast again, ko: 쓰기 속도 회복하기, ja: 書き込みの速さを取り戻す}
   text:
     en: |-
       Every change with kubectl has become slow, although nothing is down. Find the cause, and make writes fast again with the machines that you have.
@@ -91,7 +91,7 @@ steps:
   - text:
       en: Writes are fast again, with all three members running
       ko: 세 멤버가 모두 실행 중이고 쓰기가 다시 빨라짐
-      ja: 3台すべてが稼働し、書き込みが再び速い
+      ja: 3台すべてが稼働し、書き込みが元の速さに戻っている
     cel: <<serving>> && !<<commits_wait>> && size(<<up>>) == 3
     now:
       en: '{string(!<<serving>> ? "wait for a leader." : <<commits_wait>> ? "every write is slow." : size(<<up>>) < 3 ? "a member is down." : "they are.")}'

@@ -28,7 +28,7 @@ minority:
 - note:
     en: Heal the partition and watch the log of <<leader>>.
     ko: 파티션을 복구하고 <<leader>> 멤버의 로그를 지켜보세요.
-    ja: 分断を解消し、<<leader>>のログを観察します。
+    ja: 分断を解消し、<<leader>>のログを見てください。
   moves:
   - pause:
       en: Heal
@@ -49,7 +49,7 @@ crash:
 - note:
     en: Crash <<leader>> and watch the election timers run out.
     ko: <<leader>> 멤버를 강제 종료하고 선출 타이머를 지켜보세요.
-    ja: <<leader>>をクラッシュさせ、選出タイマーを観察します。
+    ja: <<leader>>をクラッシュさせ、選出タイマーを見てください。
   moves:
   - pause:
       en: Crash
@@ -61,7 +61,7 @@ crash:
   note:
     en: Restart the stopped members and watch their logs.
     ko: 중지된 멤버를 재시작하고 로그를 지켜보세요.
-    ja: 停止したメンバーを再起動し、ログを観察します。
+    ja: 停止したメンバーを再起動し、ログを見てください。
   moves:
   - pause:
       en: Restart

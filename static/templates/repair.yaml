@@ -7,7 +7,7 @@ steps:
 - text:
     en: The ConfigMap `settings` has the wrong `mode`. Change it to `production`.
     ko: "`settings` 컨피그맵의 `mode` 값이 잘못되었습니다. `production`으로 바꾸세요."
-    ja: ConfigMap`settings`の`mode`が間違っています。`production`に変更してください。
+    ja: ConfigMap `settings`の`mode`が間違っています。`production`に変更してください。
   stage: {view: keys, key: /registry/configmaps/default/settings}
   goals:
   - text: {en: The mode is production, ko: mode 값이 production임, ja: modeがproductionである}

@@ -13,7 +13,7 @@ minutes: 5
 question:
   en: What does a second put do to the first value?
   ko: 같은 키에 두 번째로 쓰면 첫 번째 값은 어떻게 될까요?
-  ja: 同じキーにもう一度書くと、最初の値はどうなるでしょうか。
+  ja: 同じキーにもう一度書くと、最初の値はどうなる？
 world: {kube: false} # overrides of the defaults: seed, members, nodes, controllers, kube, encryption, apiserver_flags, etcd_flags
 steps:
 - title: {en: Two puts, ko: 두 번 쓰기, ja: 2回の書き込み}

@@ -15,13 +15,20 @@ const ATTACHED: [&str; 14] =
     ["개", "건", "명", "번", "번째", "초", "의", "에", "에서", "은", "는", "가", "을", "를"];
 
 /// Words that the interface avoids: the locale, the word, and what to write instead.
-const AVOIDED: [(&str, &str, &str); 6] = [
+const AVOIDED: [(&str, &str, &str); 13] = [
     ("ko", "수업", "실습 or 강사용"),
     ("ko", "객체", "오브젝트"),
+    ("ko", "엔트리", "로그 항목"),
+    ("ko", "프로바이더", "공급자"),
     ("ja", "段階", "ステップ, フェーズ or ステージ"),
     ("ja", "ステップ実行", "追う"),
     ("ja", "受け入れ", "アドミッション"),
     ("ja", "レスポンス", "応答"),
+    ("ja", "読み取る", "読み込む"),
+    ("ja", "読み取れ", "読み込め"),
+    ("ja", "一覧取得", "リスト取得"),
+    ("ja", "リストア", "復元"),
+    ("ja", "ウォッチ", "Watch"),
 ];
 
 pub fn locales(files: &[File], report: &mut Report) {
