@@ -593,7 +593,7 @@ export enum Op {
   BootCopy = 23,
   BlankResult = 24,
 }
-export const REPLAY_VERSION = 16;
+export const REPLAY_VERSION = 17;
 export const KUBERNETES = "1.37";
 export const ETCD = "3.7";
 export const DEFAULT_CONFIG: Config = {"seed":1,"members":3,"nodes":1,"hollow":false,"controllers":true,"kube":true,"encryption":null,"apiserver_flags":"","etcd_flags":"","samples":false,"apiservers":1,"profile":"basic","topology":null,"start_date":null,"leader_elect":false};

@@ -20,4 +20,4 @@ pub use input::{Input, RunId, SpanId, Tamper, TermId, TraceId, WorkloadAction};
 /// Identifies the behaviour of the simulation. Inputs replay exactly only under the version that recorded them.
 ///
 /// Raise it whenever the same inputs can give other events, bytes or grades, or an [`Input`] is encoded differently.
-pub const REPLAY_VERSION: u32 = 16;
+pub const REPLAY_VERSION: u32 = 17;

@@ -63,6 +63,10 @@ impl Container {
         let container = pod
             .at("spec.containers[0]")
             .ok_or("couldn't parse as pod(no containers): it has nothing to run")?;
+        // A flag that has lost its indentation becomes an item of this list.
+        if let Some(i) = pod.items_at("spec.containers").iter().position(|item| item.as_obj().is_none()) {
+            return Err(format!("couldn't parse as pod(spec.containers[{i}] is not an object)"));
+        }
         let words = |key: &str| -> Result<Vec<String>, String> {
             let word = |(i, item): (usize, &Json)| {
                 let invalid =
