@@ -205,7 +205,10 @@ impl ActionState {
                 && (is_offered(command) && run.has_ended_as_meant(command, sent)
                     || is_respelled(command, sent))
         });
-        self.miss = match (offered.next_back(), commands().next_back()) {
+        // A command that met the action before, and ended later, was not a try at this one.
+        let mut tried =
+            commands().filter(|(command, _)| !scope.context.running_at_mark.contains(&command.id));
+        self.miss = match (offered.next_back(), tried.next_back()) {
             _ if is_done => Some(Miss::NoEffect),
             (Some((last, true)), _) => {
                 Some(if has_failed(last) || !run.fails { Miss::Failed } else { Miss::Succeeded })

@@ -48,6 +48,8 @@ pub struct GoalContext {
     pub selected: Value,
     /// The number of finished commands and the newest trace at the last [`GoalContext::mark`].
     pub marked: (usize, u64),
+    /// The IDs of the commands that were still running then.
+    pub running_at_mark: Vec<u64>,
 }
 
 impl GoalContext {
@@ -68,6 +70,7 @@ impl GoalContext {
             was: BTreeMap::new(),
             selected: Value::Null,
             marked: (0, newest),
+            running_at_mark: Vec::new(),
         };
         context.collect(names);
         context
@@ -76,6 +79,7 @@ impl GoalContext {
     /// Empties `new_commands`, `last_command`, `new_requests` and `new_etcd_requests`.
     pub fn mark(&mut self, session: &Session) {
         self.marked = (self.commands.len(), session.probe().newest_trace());
+        self.running_at_mark = session.command_log().running().iter().map(|command| command.id).collect();
     }
 
     /// Returns the number of finished commands.

@@ -64,6 +64,13 @@ fn a_mistake_in_one_step_hides_none_in_another() {
 }
 
 #[test]
+fn the_end_of_the_command_before_is_not_a_wrong_try() {
+    let mut player = start("actions: [{text: A, goal: 'key(\"/a\") != null'}, {run: etcdctl get /a}]");
+    run(&mut player, "etcdctl put /a 1; sleep 3");
+    assert_eq!(current(&player), Some((1, None)));
+}
+
+#[test]
 fn commands_count_only_in_order() {
     let mut player = start("actions: [{run: etcdctl put /a 1}, {run: etcdctl get /a}, {run: cat b}]");
     run(&mut player, "etcdctl get /a");
