@@ -21,9 +21,15 @@ pub fn editor_bar(ui: &Ui, doc: &Doc) -> Html {
             <button class="button small" data-do="save" onclick={ui.on(CommandIntent::Save)}>
                 { t.s(msg::EDITOR_SAVE) }
             </button>
-            <button class="button small" data-do="save-follow" onclick={ui.on(CommandIntent::SaveAndFollow)}>
-                { t.s(msg::EDITOR_FOLLOW) }
-            </button>
+            if !ui.in_lesson() {
+                <button
+                    class="button small"
+                    data-do="save-follow"
+                    onclick={ui.on(CommandIntent::SaveAndFollow)}
+                >
+                    { t.s(msg::EDITOR_FOLLOW) }
+                </button>
+            }
         </div>
     }
 }

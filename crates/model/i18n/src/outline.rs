@@ -36,11 +36,12 @@ pub fn name(t: T, node: &Node) -> String {
     .into()
 }
 
-/// Returns the text that a row's bytes stand for, if it is a value and not a list of names.
+/// Returns the text that a row's bytes stand for: a value, or the names of a branch's fields.
 pub fn literal(node: &Node) -> &str {
     match node.kind {
         NodeKind::LastApplied => "",
-        _ if node.open.is_none() || node.kind == NodeKind::Type => &node.text,
+        NodeKind::Type | NodeKind::Object | NodeKind::Nested | NodeKind::Group { .. } => &node.text,
+        _ if node.open.is_none() => &node.text,
         _ => "",
     }
 }
@@ -62,7 +63,6 @@ pub fn meaning(t: T, node: &Node) -> String {
         NodeKind::EncryptedDek => msg::NODE_DEK,
         NodeKind::Omitted => msg::NODE_OMITTED_MEANING,
         NodeKind::Empty => msg::NODE_EMPTY,
-        _ if node.open.is_some() => return node.text.clone(),
         NodeKind::Opaque | NodeKind::Bytes { .. } if node.text.is_empty() => msg::NODE_BINARY,
         _ => return String::new(),
     })

@@ -63,7 +63,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                 <span class="dim-text nowrap spacer" data-cell="place">
                     { match step {
                         Some(_) if has_steps => say!(t, msg::LESSON_AT, n = number, all),
-                        Some(_) if props.ui.in_incident() => t.s(msg::LESSON_INCIDENT).into(),
+                        Some(_) if lesson.about.follows.is_none() => t.s(msg::LESSON_INCIDENT).into(),
                         Some(_) => t.s(msg::LESSON_CHALLENGE).into(),
                         None => lesson.recap.iter().map(|_| t.s(msg::LESSON_RECAP)).collect(),
                     } }

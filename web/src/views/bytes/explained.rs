@@ -275,7 +275,7 @@ fn row_view(props: &RowProps) -> Html {
                 if is_text && !row.bytes.is_empty() {
                     { for rows::text(layer, row).into_iter().map(piece) }
                 } else {
-                    { name }
+                    <span lang={(name == node.name).then_some("en")}>{ name }</span>
                 }
             </span>
             if !is_text { { binary_cells(t, node, row, mark) } }

@@ -64,13 +64,15 @@ pub fn stored_value(props: &Props) -> Html {
                 (layer.form == Form::Stored && exposed.is_none()).then_some(msg::ENCRYPTION_VALUE_PREFIX);
             html! {
                 <>
-                    <div class="disk-text" role="group" aria-label={t.s(msg::ENCRYPTION_VALUE_DISK)}>
+                    <div
+                        class="disk-text"
+                        data-part={Part::Values.name()}
+                        role="group"
+                        aria-label={t.s(msg::ENCRYPTION_VALUE_DISK)}
+                    >
                         <p class="row">
                             <span class="label cut fill">{ t.s(msg::ENCRYPTION_VALUE_DISK) }</span>
-                            <b class={classes!("row", class)} data-part={Part::Values.name()}>
-                                { icon(sign) }
-                                { t.s(verdict) }
-                            </b>
+                            <b class={classes!("row", class)}>{ icon(sign) }{ t.s(verdict) }</b>
                         </p>
                         { text(t, layer, &marked, *size) }
                     </div>

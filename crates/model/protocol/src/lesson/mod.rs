@@ -310,6 +310,13 @@ pub struct ViewSelection {
     pub sizing: Option<crate::sizing::Parameters>,
 }
 
+impl ViewSelection {
+    /// Reports whether it opens a picture that lists keys. `key` is then their prefix.
+    pub fn is_listing(&self) -> bool {
+        matches!(self.tab, Some(ViewTab::Overview(tab)) if tab.is_listing())
+    }
+}
+
 /// A tab within a view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ViewTab {

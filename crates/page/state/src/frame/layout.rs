@@ -18,8 +18,10 @@ const SIDE_COLUMN: i32 = 1280;
 const LESSON_HEIGHT: i32 = 46 + 440;
 /// The fewest and the most terminal rows under a lesson.
 const LESSON_ROWS: RangeInclusive<i32> = 4..=12;
-/// The rows of a terminal that is as high as the editor below the simple picture.
+/// The rows of the editor below the simple picture on a narrow screen.
 const EDITOR_ROWS: i32 = 9;
+/// The rows of the editor's tab on a wide screen. Its file name and buttons take four of them.
+const WIDE_EDITOR_ROWS: i32 = 16;
 /// The height of the view's footer.
 const FOOTER: i32 = 50;
 /// The width of a drawer that has room for the editor beside the terminal.
@@ -193,12 +195,13 @@ fn lesson_dock(frame: &Frame, spare: i32, large: bool, narrow: bool, dock: Dock)
     let stacked = if narrow && lesson.needs.two_terminals { 2 } else { 1 };
     let output = i32::from(lesson.rows[0].max(lesson.rows[1]));
     let rows = match frame.drawer_tab {
-        _ if dock == Dock::Row => output.max(EDITOR_ROWS).max((spare - tab_bar) / row),
+        _ if dock == Dock::Row => most,
         Tab::Terminal(_) => {
             let room = if lesson.needs.terminal_first { most } else { (spare - tab_bar) / row };
             output.min(room).max(fewest) * stacked
         }
         _ if narrow && lesson.needs.file_beside => EDITOR_ROWS,
+        Tab::Editor if !narrow => return tab_bar + WIDE_EDITOR_ROWS * row,
         _ => most,
     };
     tab_bar + rows.min(most) * row

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::explanation::changes::Scope;
 use protocol::lesson::{
     ActionKind, ActionStatus, Evidence, EvidenceMark, Lesson, LessonAction, Part, Selection, Step,
-    TimelinePosition, ViewSelection, ViewTab,
+    TimelinePosition, ViewSelection,
 };
 use protocol::query::Stride;
 use protocol::view::Breakpoint;
@@ -270,8 +270,8 @@ impl Page {
     /// Opens a view, selects these items in it, and highlights its field and the fields and bytes among them.
     fn open_view(&mut self, view: &ViewSelection, selections: &[Selection]) {
         // A listing reads the field of other objects than the one in the editor.
-        let is_listing = matches!(view.tab, Some(ViewTab::Overview(tab)) if tab.is_listing());
-        let field = (!view.field.is_empty() && !is_listing).then(|| Selection::Field(view.field.clone()));
+        let field =
+            (!view.field.is_empty() && !view.is_listing()).then(|| Selection::Field(view.field.clone()));
         let marked = selections.iter().cloned().chain(field).collect();
         self.highlight = self.highlight.clone().reduce(HighlightAction::Lesson(marked));
         self.change_view(ViewAction::Lesson(Box::new(view.clone()), selections.to_vec()));

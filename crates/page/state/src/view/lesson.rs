@@ -144,7 +144,8 @@ impl View {
             self.stepper.apply(StepperAction::Go(None, position));
             self.cluster.picture = PictureSelection::default();
         }
-        if !selection.key.is_empty() {
+        // The key of a listing is a prefix.
+        if !selection.key.is_empty() && !selection.is_listing() {
             self.select_key(&selection.key, selection.revision);
         }
         if !selection.cache.is_empty() {
@@ -232,7 +233,7 @@ impl View {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::lesson::Part;
+    use protocol::lesson::{OverviewTab, Part};
     use std::rc::Rc;
 
     fn picked(actions: Vec<ViewAction>) -> Option<Pick> {
@@ -249,6 +250,17 @@ mod tests {
         let stage =
             ViewSelection { view: Some(ViewKind::Keys), key: "/a".into(), ..ViewSelection::default() };
         assert_eq!(picked(vec![key(), ViewAction::Lesson(Box::new(stage), vec![revision])]), None);
+    }
+
+    #[test]
+    fn the_prefix_of_a_listing_is_not_selected_as_a_key() {
+        let selected = |tab| {
+            let tab = Some(ViewTab::Overview(tab));
+            let stage = ViewSelection { tab, key: "/a/".into(), ..ViewSelection::default() };
+            let view = Rc::new(View::new("", "")).reduce(ViewAction::Lesson(Box::new(stage), Vec::new()));
+            view.cluster.keys.key.is_some()
+        };
+        assert_eq!([OverviewTab::Keys, OverviewTab::Versions].map(selected), [false, true]);
     }
 
     #[test]
