@@ -4,6 +4,7 @@ challenge: true
 follows: registry-keys
 title: {en: Find a team's keys, ko: 팀의 키 찾기, ja: チームのキーを探す}
 track: storage
+focused: true
 minutes: 5
 variables:
 - {name: team, kind: choice, default: billing, choices: [billing, search, mail]}
@@ -20,16 +21,16 @@ setup:
 - for name in $(echo alerts cache limits locale logging routes theme users | cut -d ' ' -f 1-<<count>>); do kubectl -n <<team>> create configmap $name; done
 - for name in cache limits; do kubectl -n <<team>>-test create configmap $name; done
 commands:
-- etcdctl get --keys-only --prefix /registry/configmaps/shop/
-- etcdctl get --keys-only --prefix /registry/ | grep node-1
-- kubectl -n shop create cm prices
+- etcdctl get --keys-only --prefix PREFIX
+- etcdctl get --keys-only --prefix /registry/ | grep NAME
+- kubectl create configmap NAME -n NAMESPACE
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: A team wants to know what etcd holds for its namespace `<<team>>`. Answer the two questions. Then use kubectl to create the object that the third goal names.
     ko: 한 팀이 `<<team>>` 네임스페이스의 데이터가 etcd에 어떻게 저장되어 있는지 조사하고 있습니다. 두 질문에 답한 다음, 세 번째 목표의 오브젝트를 kubectl로 생성하세요.
     ja: あるチームが、名前空間`<<team>>`のデータをetcdで調べています。2つの質問に答えてから、3番目の目標のオブジェクトをkubectlで作成してください。
-  stage: {view: keys}
+  stage: {view: overview, tab: keys, key: /registry/namespaces/}
   remember:
     keys: keys("/registry/configmaps/<<team>>") + keys("/registry/services/specs/<<team>>")
   goals:
@@ -106,11 +107,8 @@ steps:
     text:
       en: That `flags` is in another namespace. Read the namespace from the key, and pass it with `-n`.
       ko: "`flags` 컨피그맵이 다른 네임스페이스에 생성되었습니다. 키에서 네임스페이스를 확인해 `-n` 옵션으로 지정하세요."
-      ja: "`flags`が別の名前空間に作成されました。キーから名前空間を読み取り、`-n`で指定してください。"
+      ja: "`flags`が別の名前空間に作成されました。キーから名前空間を確認し、`-n`で指定してください。"
   hints:
-  - en: A key is usually `/registry/TYPE/NAMESPACE/NAME`, but not for every type. A prefix matches any key that starts with it.
-    ko: 키는 보통 `/registry/종류/네임스페이스/이름` 형식이지만 예외도 있습니다. 접두사는 그 문자열로 시작하는 모든 키에 맞습니다.
-    ja: キーは通常`/registry/種類/名前空間/名前`の形ですが、例外もあります。プレフィックスは、その文字列で始まるすべてのキーに一致します。
   - en: Count with a prefix that ends in `/`. Search all keys for the Service's name. The last key tells you the type, the namespace and the name to give to `kubectl create`.
     ko: "`/` 문자로 끝나는 접두사로 개수를 세고, 전체 키에서 서비스 이름을 검색하세요. 마지막 키에는 `kubectl create` 명령에 줄 종류, 네임스페이스, 이름이 들어 있습니다."
     ja: "`/`で終わるプレフィックスで数え、すべてのキーからServiceの名前を検索してください。最後のキーからは、`kubectl create`に渡す種類、名前空間、名前が分かります。"
@@ -148,9 +146,9 @@ refused:
 - {keep: 1, moves: [etcdctl put /registry/configmaps/<<team>>-test/flags on]}
 recap:
   points:
-  - en: A key is usually `/registry/TYPE/NAMESPACE/NAME`. Nodes and Services are among the exceptions, so search by name.
+  - en: A key is usually `/registry/RESOURCE/NAMESPACE/NAME`. Nodes and Services are among the exceptions, so search by name.
     ko: 키는 보통 `/registry/종류/네임스페이스/이름` 형식입니다. 노드, 서비스 같은 예외가 있으니 이름으로 검색하세요.
-    ja: キーは通常`/registry/種類/名前空間/名前`の形です。ノードやServiceなどの例外があるため、名前で検索してください。
+    ja: キーは通常`/registry/種類/名前空間/名前`の形です。NodeやServiceなどの例外があるため、名前で検索してください。
   - en: etcd has no folders. End a prefix with `/`, or it also matches longer names.
     ko: etcd에는 폴더가 없습니다. 접두사를 `/` 문자로 끝내지 않으면 더 긴 이름도 함께 조회됩니다.
     ja: etcdにフォルダーはありません。プレフィックスを`/`で終えないと、より長い名前にも一致します。
@@ -158,5 +156,5 @@ recap:
     ko: 오브젝트 하나를 생성해도 여러 키에 쓰기가 일어날 수 있고, 모든 키가 오브젝트인 것은 아닙니다.
     ja: 1個のオブジェクトの作成で、複数のキーが書き込まれることがあります。すべてのキーがオブジェクトとは限りません。
   commands:
-  - etcdctl get --keys-only --prefix /registry/TYPE/
+  - etcdctl get --keys-only --prefix /registry/RESOURCE/
   - etcdctl get --keys-only --prefix / | grep NAME

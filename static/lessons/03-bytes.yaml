@@ -2,151 +2,138 @@ format: 1
 id: bytes
 title: {en: Protobuf bytes, ko: Protobuf 바이트, ja: Protobufのバイト列}
 track: storage
-builds_on: [apply]
-minutes: 6
+focused: true
+builds_on: [registry-keys]
+teaches: [envelope, mod-revision]
+minutes: 7
 question:
   en: Does etcd store what `kubectl get -o yaml` prints?
-  ko: "`kubectl get -o yaml` 명령의 출력이 그대로 etcd에 저장되어 있을까요?"
-  ja: "`kubectl get -o yaml`の出力は、そのままetcdに保存されているでしょうか。"
+  ko: etcd는 `kubectl get -o yaml` 명령의 출력을 그대로 저장할까요?
+  ja: "`kubectl get -o yaml`の出力が、そのままetcdに入っている？"
 expressions:
-  hello: key("/registry/configmaps/default/hello")
-  read: new_etcd_requests.exists(r, "/registry/configmaps/default/hello" in r.keys && r.values.exists(v, v != ""))
+  shirt: key("/registry/configmaps/default/shirt")
+  damaged: keys("/registry/configmaps/default/").filter(k, !readable(k))
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 setup:
 # Three writes, so that the key's two revisions and the store's all differ. One field manager keeps the value short.
-- kubectl create configmap hello --from-literal=color=blue
-- kubectl patch configmap hello --field-manager=kubectl-create -p '{"data":{"color":"red"}}'
-- kubectl create configmap other
+- kubectl create configmap shirt --from-literal=color=blue
+- kubectl patch configmap shirt --field-manager=kubectl-create -p '{"data":{"color":"red"}}'
+- kubectl create configmap mug --from-literal=color=white
 steps:
-- title: {en: "Is the value encrypted?", ko: "값은 암호화되어 있을까요?", ja: 値は暗号化されているか}
+- title: {en: "What is in a value?", ko: "값에는 무엇이 들어 있을까요?", ja: 値には何が入っているか}
   text:
-    en: etcd holds the ConfigMap `hello`. `hexdump` prints each byte as a number from `00` to `ff`, and on the right as a character.
-    ko: etcd에 `hello` 컨피그맵이 저장되어 있습니다. `hexdump` 명령은 각 바이트를 `00`부터 `ff`까지의 16진수로 출력하고, 오른쪽에는 문자로 보여 줍니다.
-    ja: etcdには、ConfigMap `hello`が保存されています。`hexdump`は、各バイトを`00`〜`ff`の16進数で出力し、右側には文字で表示します。
-  stage: {view: keys}
-  remember: {revision: <<hello>>.mod_revision}
+    en: Your shop has the ConfigMap `shirt`. Add `| hexdump -C` to a command to see each byte of its output as a number, and on the right as a character.
+    ko: 상점에 `shirt` 컨피그맵이 있습니다. 명령 뒤에 `| hexdump -C`를 붙이면 출력의 각 바이트가 숫자로 나오고, 오른쪽에는 문자로 나옵니다.
+    ja: ショップにConfigMap `shirt`があります。コマンドに`| hexdump -C`を付けると、出力の各バイトが数値で表示され、右側には文字で表示されます。
+  stage: &keys {view: overview, tab: keys, key: /registry/configmaps/default/, field: data}
+  remember: {revision: <<shirt>>.mod_revision}
   predict:
     question:
-      en: By default, can someone with access to etcd read it?
-      ko: 기본 설정에서, etcd에 접근할 수 있는 사람은 내용을 읽을 수 있을까요?
-      ja: デフォルトでは、etcdにアクセスできる人は内容を読めるでしょうか。
+      en: You send it as JSON. How is it stored?
+      ko: JSON으로 보낸 오브젝트는 어떻게 저장될까요?
+      ja: JSONで送ったオブジェクトは、どう保存されるでしょうか。
     options:
-    - {en: "Yes", ko: 읽을 수 있음, ja: 読める}
-    - {en: "No, etcd encrypts it", ko: etcd가 암호화하므로 읽을 수 없음, ja: etcdが暗号化するため読めない}
-    - en: No, kube-apiserver encrypts it
-      ko: kube-apiserver가 암호화하므로 읽을 수 없음
-      ja: kube-apiserverが暗号化するため読めない
-    right: 1
+    - {en: As JSON, ko: JSON으로, ja: JSONのまま}
+    - {en: As YAML, ko: YAML로, ja: YAMLで}
+    - {en: In a binary format, ko: 바이너리 형식으로, ja: バイナリ形式で}
+    right: 3
     why:
-      en: "`color` and `red` are there for anyone to read."
-      ko: "`color`, `red` 글자가 그대로 보입니다."
-      ja: "`color`と`red`がそのまま見えています。"
+      en: "The API server encodes it as *protobuf*. Words such as `red` stay readable: encoding is not encryption."
+      ko: API 서버는 오브젝트를 *protobuf*로 인코딩합니다. `red` 같은 단어는 그대로 보입니다. 인코딩은 암호화가 아닙니다.
+      ja: APIサーバーは*protobuf*にエンコードします。`red`などの単語は読めるままです。エンコードは暗号化ではありません。
   actions:
-  - run: etcdctl get /registry/configmaps/default/hello | hexdump -C | tail -n 3
+  - goal: new_etcd_requests.exists(r, "/registry/configmaps/default/shirt" in r.keys && r.values.exists(v, v != ""))
     text:
-      en: Print the end of the value
-      ko: 값의 끝부분을 출력하세요
-      ja: 値の末尾を出力してください
-    cel: <<read>>
+      en: Read `shirt` with etcdctl, as bytes
+      ko: etcdctl로 `shirt`의 바이트를 읽어 보세요
+      ja: etcdctlで`shirt`のバイト列を読んでください
+    hints:
+    - {en: &get-registry-1 "`etcdctl get /registry/configmaps/default/shirt | hexdump -C`", ko: *get-registry-1, ja: *get-registry-1}
+    solution: &dump [etcdctl get /registry/configmaps/default/shirt | hexdump -C]
+    taps: [{text: {en: Read it, ko: 읽기, ja: 読み込む}, moves: *dump}]
   keep: &unchanged
-  - text: {en: "`hello` stays as it is", ko: "`hello` 컨피그맵이 그대로 유지됨", ja: "`hello`が元のままである"}
-    cel: <<hello>> != null && <<hello>>.mod_revision == was.revision
+  - text: {en: "`shirt` stays as it is", ko: "`shirt` 컨피그맵이 그대로 있음", ja: "`shirt`がそのまま残っている"}
+    cel: <<shirt>> != null && <<shirt>>.mod_revision == was.revision
     lost:
-      en: "`hello` has been changed or deleted, so it no longer has the bytes that this lesson explains."
-      ko: "`hello` 컨피그맵이 바뀌었거나 삭제되어, 이 실습에서 설명하는 바이트와 달라졌습니다."
-      ja: "`hello`が変更または削除されたため、このレッスンで説明するバイト列と一致しません。"
+      en: "`shirt` has been changed or deleted."
+      ko: "`shirt` 컨피그맵이 변경되거나 삭제되었습니다."
+      ja: "`shirt`が変更または削除されました。"
+  advice:
+  - when: last_command.exists(c, c.line.contains("kubectl get"))
+    text:
+      en: kubectl shows a decoded object. For the stored bytes, use `etcdctl get KEY`.
+      ko: kubectl은 디코딩된 오브젝트를 보여 줍니다. 저장된 바이트는 `etcdctl get KEY` 명령으로 읽으세요.
+      ja: kubectlが表示するのは、デコード後のオブジェクトです。保存されたバイト列は`etcdctl get KEY`で読んでください。
+  - &nothing
+    when: last_command.exists(c, c.line.contains("etcdctl get") && c.status == 0 && c.output == "")
+    text:
+      en: No output means no such key. Check its spelling.
+      ko: 출력이 없으면 그런 키가 없다는 뜻입니다. 철자를 확인하세요.
+      ja: 出力がないのは、そのキーがないためです。つづりを確認してください。
   claims:
-  - <<hello>>.form == "protobuf" && <<hello>>.text.contains("color\u0012\u0003red")
+  - <<shirt>>.form == "protobuf" && <<shirt>>.text.contains("color\u0012\u0003red")
   evidence: {output: red}
-  after:
-    en: The bytes around them are *protobuf*, a compact binary format. Encoding is not encryption.
-    ko: 그 주변의 바이트는 간결한 바이너리 형식인 *protobuf*입니다. 인코딩은 암호화가 아닙니다.
-    ja: 周りのバイトは、コンパクトなバイナリ形式の*protobuf*です。エンコードは暗号化ではありません。
-- title: {en: "How does a value start?", ko: "값은 어떻게 시작할까요?", ja: 値の先頭にあるもの}
+- title: {en: "Where are the field names?", ko: "필드 이름은 어디에 있을까요?", ja: フィールド名はどこにあるか}
   text:
-    en: The first four bytes, `k8s` and a zero, announce protobuf. To decode the rest, kube-apiserver must also know what type of object it is.
-    ko: 처음 4바이트(`k8s` 글자와 0)는 protobuf 형식이라는 표시입니다. 나머지를 디코딩하려면 kube-apiserver가 오브젝트의 종류도 알아야 합니다.
-    ja: 先頭の4バイト(`k8s`とゼロ)は、protobufであることを示します。残りをデコードするには、kube-apiserverはオブジェクトの種類も知る必要があります。
-  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
+    en: |-
+      The picture explains the same bytes. After the prefix `k8s`, an *envelope* gives the object's type, and then the object.
+
+      Each string is a tag, a length and its letters: `name: shirt` is `0a`, `05` and five letters.
+    ko: |-
+      그림은 같은 바이트를 풀어서 보여 줍니다. `k8s` 접두사 뒤의 *엔벨로프*에는 오브젝트의 타입과 오브젝트가 차례로 들어 있습니다.
+
+      문자열은 태그, 길이, 글자로 이루어집니다. `name: shirt` 필드는 `0a`, `05`, 그리고 다섯 글자입니다.
+    ja: |-
+      図は、同じバイト列を読み解いたものです。プレフィックス`k8s`に続く*エンベロープ*に、オブジェクトの型と本体が入っています。
+
+      文字列は、タグ、長さ、文字の順に並びます。`name: shirt`は、`0a`、`05`、そして5文字です。
+  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/shirt, field: metadata.name}
   actions:
-  - find: {bytes: {from: 6, to: 20}}
+  - find: {field: metadata.namespace}
     text:
-      en: Select the row that names the type, and then its value in the panel
-      ko: 타입을 나타내는 행을 선택한 뒤, 패널에서 그 값을 선택하세요
-      ja: 型を示す行を選択し、パネルでその値を選択してください
+      en: Open the folded fields after `name`, and select the namespace
+      ko: "`name` 뒤에 접혀 있는 필드를 펼치고 네임스페이스를 선택하세요"
+      ja: "`name`の後ろの折りたたまれたフィールドを開き、名前空間を選んでください"
     hints:
-    - en: It follows the prefix.
-      ko: 접두사 바로 다음에 있습니다.
-      ja: プレフィックスの直後にあります。
+    - {en: Press the row “7 more fields”., ko: ‘그 외 필드 7개’ 행을 누르세요., ja: 「ほかのフィールド7個」の行を押してください。}
     wrong:
-    - find: {bytes: {from: 0, to: 3}}
-      why:
-        en: That is the prefix. It is the same for every type that is stored as protobuf.
-        ko: 접두사입니다. protobuf로 저장되는 모든 타입에서 똑같습니다.
-        ja: それはプレフィックスです。protobufで保存されるどの型でも同じです。
-    - find: {bytes: {from: 4, to: 5}}
-      why:
-        en: The row is right, but its first two bytes only introduce the value. Select the value in the panel.
-        ko: 행은 맞지만, 처음 2바이트는 값의 시작을 알릴 뿐입니다. 패널에서 값을 선택하세요.
-        ja: 行は合っていますが、最初の2バイトは値の始まりを示すだけです。パネルで値を選択してください。
-  keep: *unchanged
-  evidence: {bytes: {from: 6, to: 20}}
-  after:
-    en: An *envelope* records the API version and the kind, `v1` and `ConfigMap`. The object itself follows, inside it.
-    ko: "*엔벨로프*에 API 버전과 kind(`v1`, `ConfigMap`)가 기록됩니다. 오브젝트 자체는 그 안에 이어서 들어 있습니다."
-    ja: "*エンベロープ*には、APIバージョンとkind(`v1`と`ConfigMap`)が記録されます。オブジェクト本体は、その中に続きます。"
-- title: {en: "Where are the field names?", ko: "필드 이름은 어디에 있을까요?", ja: フィールド名のありか}
-  text:
-    en: "Protobuf stores a string as a tag, a length and the letters. The tag holds the field's number. `name: hello` becomes the tag `0a`, the length `05`, and five letters."
-    ko: "protobuf는 문자열을 태그, 길이, 글자 순으로 저장합니다. 태그에는 필드 번호가 들어 있습니다. `name: hello` 필드는 태그 `0a`, 길이 `05`, 글자 5개입니다."
-    ja: "protobufは、文字列をタグ、長さ、文字の順に保存します。タグにはフィールドの番号が入ります。`name: hello`は、タグ`0a`、長さ`05`、文字5個です。"
-  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello, field: metadata.name}
-  actions:
-  - find: {bytes: {from: 37, to: 37}}
-    text:
-      en: Select the row of the namespace, and then the byte that gives its length
-      ko: 네임스페이스 행을 선택한 뒤, 길이를 나타내는 바이트를 선택하세요
-      ja: 名前空間の行を選択し、その長さを示すバイトを選択してください
+    - find: {field: metadata.name}
+      why: {en: That is the name., ko: 그것은 이름입니다., ja: それは名前です。}
+  - enter: '["1a", "0x1a"]'
+    text: {en: "Which byte is its tag?", ko: "그 필드의 태그는 어떤 바이트일까요?", ja: そのタグのバイトを入力してください。}
     hints:
-    - en: Open the folded fields after `name`. The word `default` has seven letters.
-      ko: "`name` 다음의 접힌 필드를 펼치세요. `default` 값은 일곱 글자입니다."
-      ja: "`name`の次の折りたたまれたフィールドを開いてください。`default`は7文字です。"
+    - {en: It is the first byte of the row., ko: 그 행의 첫 바이트입니다., ja: その行の最初のバイトです。}
     wrong:
-    - find: {bytes: {from: 36, to: 36}}
-      why:
-        en: That is the tag, which says which field this is.
-        ko: 어느 필드인지 나타내는 태그입니다.
-        ja: それは、どのフィールドかを示すタグです。
-    - find: {bytes: {from: 38, to: 44}}
-      why:
-        en: Those are the letters of `default`, not its length.
-        ko: 글자 수가 아니라 `default` 값의 글자 자체입니다.
-        ja: それは文字数ではなく、`default`の文字そのものです。
-    - find: {bytes: {from: 27, to: 33}}
-      why:
-        en: That belongs to `name`, not to the namespace.
-        ko: 네임스페이스가 아니라 `name` 필드의 바이트입니다.
-        ja: それは名前空間ではなく、`name`のバイトです。
+    - enter: '["07", "7"]'
+      why: {en: That is the length of `default`., ko: 그것은 `default` 문자열의 길이입니다., ja: それは`default`の長さです。}
+    - enter: '"0a"'
+      why: {en: That is the tag of `name`., ko: 그것은 `name` 필드의 태그입니다., ja: それは`name`のタグです。}
   keep: *unchanged
   claims:
-  - <<hello>>.text.contains("\n\u0005hello") && <<hello>>.text.contains("\u001a\u0007default")
-  evidence: {field: metadata.namespace}
+  - <<shirt>>.text.contains("\n\u0005shirt") && <<shirt>>.text.contains("\u001a\u0007default")
   after:
     en: The word `namespace` is not stored. The tag `1a` means field 3; only the definition of the type names that field.
-    ko: "`namespace` 단어는 저장되지 않습니다. 태그 `1a`의 뜻은 3번 필드이고, 그 이름은 타입 정의를 가진 프로그램만 압니다."
-    ja: "`namespace`という語は保存されません。タグ`1a`は3番のフィールドを表し、その名前は型の定義を持つプログラムだけが知っています。"
+    ko: "`namespace`라는 단어는 저장되지 않습니다. 태그 `1a`의 뜻은 3번 필드이고, 그 이름은 타입 정의에만 있습니다."
+    ja: "`namespace`という語は保存されません。タグ`1a`は3番のフィールドを表し、その名前は型の定義にしかありません。"
 - title: {en: "Is every field stored?", ko: "모든 필드가 저장될까요?", ja: すべてのフィールドが保存されるか}
   text:
     en: "An empty string takes just two bytes: a tag and a length of zero."
     ko: 빈 문자열은 태그와 길이 `00`, 이렇게 2바이트만 차지합니다.
     ja: 空の文字列は、タグと長さ`00`の2バイトだけです。
-  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
+  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/shirt}
   actions:
-  - run: kubectl get configmap hello -o yaml | tail -n 3
-    # kubectl's table sends the same request, but leaves these fields out.
-    cel: >-
+  # kubectl's table sends the same request, but leaves this field out.
+  - goal: >-
       new_requests.exists(r, r.verb == "GET" && r.resource == "configmaps" && r.code == 200)
       && new_commands.exists(c, c.output.contains(string(was.revision)))
+    text:
+      en: Print `shirt` as YAML with kubectl
+      ko: kubectl로 `shirt` 컨피그맵을 YAML로 출력하세요
+      ja: kubectlで`shirt`をYAMLとして表示してください
+    hints:
+    - {en: &get-configmap-2 "`kubectl get configmap shirt -o yaml`", ko: *get-configmap-2, ja: *get-configmap-2}
+    solution: &print [kubectl get configmap shirt -o yaml]
+    taps: [{text: {en: Print it, ko: 출력, ja: 表示}, moves: *print}]
   - find: {field: metadata.resourceVersion}
     text:
       en: One of `namespace`, `resourceVersion` and `uid` is empty in etcd. Select its row.
@@ -162,19 +149,11 @@ steps:
         en: That field is stored as kubectl printed it. An empty one has the length `00`.
         ko: 이 필드는 kubectl이 출력한 그대로 저장되어 있습니다. 빈 필드는 길이가 `00`입니다.
         ja: そのフィールドは、kubectlの出力どおりに保存されています。空のフィールドは、長さが`00`です。
-    - find: [{field: metadata.generateName}, {field: metadata.selfLink}]
-      why:
-        en: That field is empty too, but it is not one of the three.
-        ko: 이 필드도 비어 있지만, 세 필드 중 하나가 아닙니다.
-        ja: そのフィールドも空ですが、3個のどれでもありません。
-  - run: etcdctl get /registry/configmaps/default/hello -w fields | grep Revision
+  - run: etcdctl get /registry/configmaps/default/shirt -w fields | grep Revision
     text:
       en: Print the revisions that etcd returns with the value
       ko: etcd가 값과 함께 반환하는 리비전을 출력하세요
       ja: etcdが値と一緒に返すリビジョンを出力してください
-    cel: >-
-      new_etcd_requests.exists(r, "/registry/configmaps/default/hello" in r.keys)
-      && new_commands.exists(c, c.output.contains(string(was.revision)))
   - enter: '["ModRevision", "mod_revision", "mod revision"]'
     text:
       en: kubectl printed the `resourceVersion` {was.revision}. Enter the name that etcd gives this number.
@@ -202,17 +181,83 @@ steps:
         ja: 番号ではなく、その横の名前を入力してください。
   keep: *unchanged
   claims:
-  - object("configmaps", "default", "hello").metadata.resourceVersion == string(<<hello>>.mod_revision)
-  - <<hello>>.create_revision < was.revision && was.revision < revision
-  evidence: {output: '{was.revision}'}
+  - object("configmaps", "default", "shirt").metadata.resourceVersion == string(<<shirt>>.mod_revision)
+  - <<shirt>>.create_revision < was.revision && was.revision < revision
+  evidence: {field: metadata.resourceVersion}
   after:
-    en: "kube-apiserver stores *resourceVersion* empty. On each read, it fills in the key's *mod_revision*: the revision of its last write."
-    ko: kube-apiserver는 오브젝트를 저장하기 전에 *resourceVersion* 필드를 비웁니다. 읽을 때는 키의 *mod_revision*, 즉 마지막 쓰기의 리비전으로 채웁니다.
-    ja: kube-apiserverは、保存する前に*resourceVersion*を空にします。読み込むときに、キーの*mod_revision*(最後の書き込みのリビジョン)を入れます。
+    en: etcd keeps the *mod_revision* beside the value. The API server fills it in on each read.
+    ko: etcd는 *mod_revision*을 값과 별도로 보관합니다. API 서버가 읽을 때마다 이 숫자를 채워 넣습니다.
+    ja: etcdは*mod_revision*を値とは別に持っています。APIサーバーが、読み込むたびにこの数値を埋めます。
+- title: {en: "Does etcd check the bytes?", ko: "etcd는 바이트를 검사할까요?", ja: etcdはバイト列を検査するか}
+  text:
+    en: "`etcdctl put KEY VALUE` writes to etcd directly, and `etcdctl del KEY` deletes a key. Never experiment on a real cluster."
+    ko: "`etcdctl put KEY VALUE` 명령은 etcd에 직접 쓰고, `etcdctl del KEY` 명령은 키를 삭제합니다. 실제 클러스터에서는 실험하지 마세요."
+    ja: "`etcdctl put KEY VALUE`はetcdに直接書き込み、`etcdctl del KEY`はキーを削除します。実際のクラスターでは試さないでください。"
+  stage: *keys
+  predict:
+    question:
+      en: You overwrite one ConfigMap with a word. What fails?
+      ko: 컨피그맵 하나를 임의의 단어로 덮어씁니다. 무엇이 실패할까요?
+      ja: ConfigMapの1つを適当な単語で上書きします。何が失敗するでしょうか。
+    options:
+    - {en: The write, ko: 그 쓰기, ja: その書き込み}
+    - {en: Only reading that ConfigMap, ko: 그 컨피그맵 읽기만, ja: そのConfigMapの読み込みだけ}
+    - {en: The whole list of ConfigMaps, ko: 컨피그맵 목록 전체, ja: ConfigMapのリスト全体}
+    right: 3
+    why:
+      en: etcd stores any bytes. The API server cannot decode them, and does not return an incomplete list.
+      ko: etcd는 어떤 바이트든 저장합니다. API 서버는 그것을 디코딩하지 못하고, 불완전한 목록은 반환하지 않습니다.
+      ja: etcdはどんなバイト列でも保存します。APIサーバーはそれをデコードできず、欠けたリストは返しません。
+  actions:
+  - goal: <<damaged>> != []
+    text:
+      en: Overwrite the key of `mug` with any word
+      ko: "`mug`의 키를 아무 단어로나 덮어쓰세요"
+      ja: "`mug`のキーを、好きな単語で上書きしてください"
+    hints:
+    - {en: &put-registry-3 "`etcdctl put /registry/configmaps/default/mug oops`", ko: *put-registry-3, ja: *put-registry-3}
+    solution: &damage [etcdctl put /registry/configmaps/default/mug oops]
+    taps: [{text: {en: Overwrite it, ko: 덮어쓰기, ja: 上書きする}, moves: *damage}]
+  - goal: new_requests.exists(r, r.resource == "configmaps" && r.verb == "GET" && r.name == "" && r.code == 500)
+    text:
+      en: List the ConfigMaps with kubectl
+      ko: kubectl로 컨피그맵 목록을 조회하세요
+      ja: kubectlでConfigMapのリストを取得してください
+    hints:
+    - {en: "`kubectl get configmaps`", ko: "`kubectl get configmaps`", ja: "`kubectl get configmaps`"}
+    solution: &list [kubectl get configmaps]
+    taps: [{text: {en: List them, ko: 목록 조회, ja: リストを取得する}, moves: *list}]
+  - goal: <<damaged>> == [] && new_requests.exists(r, r.resource == "configmaps" && r.verb == "GET" && r.name == "" && r.code == 200)
+    text:
+      en: Delete the damaged key, and list them again
+      ko: 손상된 키를 삭제하고 목록을 다시 조회하세요
+      ja: 壊れたキーを削除して、もう一度リストを取得してください
+    hints:
+    - en: Run `etcdctl del /registry/configmaps/default/mug`, and then `kubectl get configmaps`.
+      ko: "`etcdctl del /registry/configmaps/default/mug` 명령을 실행한 뒤 `kubectl get configmaps` 명령을 실행하세요."
+      ja: "`etcdctl del /registry/configmaps/default/mug`の後、`kubectl get configmaps`を実行してください。"
+    solution: &repair [etcdctl del /registry/configmaps/default/mug, kubectl get configmaps]
+    taps: [{text: {en: Delete and list, ko: 삭제하고 조회하기, ja: 削除してリストを取得する}, moves: *repair}]
+  keep: *unchanged
+  advice:
+  - when: last_command.exists(c, c.line.contains("kubectl delete") && c.status != 0)
+    text:
+      en: A normal delete must decode the value too. Use etcdctl.
+      ko: 일반 삭제도 값을 디코딩해야 합니다. etcdctl을 사용하세요.
+      ja: 通常の削除にも、値のデコードが必要です。etcdctlを使ってください。
+  - when: <<damaged>> == [] && last_command.exists(c, c.line.contains("etcdctl put") && c.status == 0)
+    text:
+      en: That wrote another key. Use `/registry/configmaps/default/mug`.
+      ko: 다른 키에 썼습니다. `/registry/configmaps/default/mug` 키를 사용하세요.
+      ja: 別のキーに書き込みました。`/registry/configmaps/default/mug`を使ってください。
+  evidence: {output: shirt}
 also:
-- {step: 1, moves: [etcdctl get /registry/configmaps/default/hello | strings]}
-- {step: 4, moves: [kubectl get cm -o json, etcdctl get /registry/configmaps/default/hello -w json]}
+- {step: 1, moves: [etcdctl get /registry/configmaps/default/shirt | strings]}
+- {step: 3, moves: [kubectl get cm -o json, etcdctl get /registry/configmaps/default/shirt -w fields | grep Revision]}
 refused:
-- {step: 1, goal: 1, moves: [kubectl get configmap hello -o yaml]}
-- {step: 4, keep: 1, moves: [kubectl delete configmap hello]}
-- {step: 4, goal: 1, moves: [kubectl get configmap hello]}
+- {step: 1, goal: 1, moves: [kubectl get cm shirt | hexdump -C]}
+- {step: 1, goal: 1, moves: [etcdctl get shirt | hexdump -C]}
+- {step: 3, keep: 1, moves: [kubectl delete configmap shirt]}
+- {step: 3, goal: 1, moves: [kubectl get configmap shirt]}
+- {step: 4, goal: 1, moves: [etcdctl put mug oops]}
+- {step: 4, goal: 3, moves: [etcdctl put /registry/configmaps/default/mug oops, kubectl get configmaps, kubectl delete configmap mug]}

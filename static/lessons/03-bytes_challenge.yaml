@@ -2,8 +2,9 @@ format: 1
 id: bytes-challenge
 challenge: true
 follows: bytes
-title: {en: Read etcd without kube-apiserver, ko: kube-apiserver 없이 etcd 읽기, ja: kube-apiserverなしでetcdを読む}
+title: {en: Read etcd without the API server, ko: API 서버 없이 etcd 읽기, ja: APIサーバーなしでetcdを読む}
 track: storage
+focused: true
 minutes: 5
 variables:
 - {name: password, kind: password, default: kq7vz2mxw9}
@@ -21,29 +22,25 @@ setup:
 - kubectl delete <<kind>> orders
 - {fault: crash, member: kube-apiserver}
 commands:
-- etcdctl get /registry/configmaps/default/hello --print-value-only | hexdump -C
-- etcdctl get /registry/configmaps/default/hello -w fields | grep Revision
+- etcdctl get KEY | hexdump -C
+- etcdctl get KEY -w fields | grep Revision
+- hexdump -C FILE
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: >-
-      kube-apiserver is down, so kubectl does not work, but etcd is running. Read what you need from the bytes.
+    en: |-
+      The API server is down, so kubectl does not work. Read what you need from the bytes.
 
+      The namespace `default` has a Secret `db`. The file `value.bin` holds another value from etcd, without its key.
+    ko: |-
+      API 서버가 중지되어 kubectl이 동작하지 않습니다. 필요한 정보를 바이트에서 읽어 내세요.
 
-      The namespace `default` has a Secret `db`. A Secret is like a ConfigMap, but for passwords.
-      The file `value.bin` holds another value that was saved from etcd, without its key.
-    ko: >-
-      kube-apiserver가 중지되어 kubectl을 쓸 수 없지만 etcd는 실행 중입니다. 필요한 정보를 바이트에서 읽어 내세요.
+      `default` 네임스페이스에 `db` 시크릿이 있습니다. `value.bin` 파일에는 etcd의 다른 값이 키 없이 들어 있습니다.
+    ja: |-
+      APIサーバーが停止していて、kubectlは使えません。必要な情報をバイト列から読んでください。
 
-
-      `default` 네임스페이스에 `db` 시크릿이 있습니다. 시크릿은 컨피그맵과 비슷하지만 비밀번호를 담습니다.
-      `value.bin` 파일에는 etcd에서 꺼낸 다른 값이 키 없이 저장되어 있습니다.
-    ja: >-
-      kube-apiserverが停止していてkubectlは使えませんが、etcdは動いています。必要な情報をバイト列から読み取ってください。
-
-
-      名前空間`default`に、Secret `db`があります。SecretはConfigMapに似た、パスワード用のオブジェクトです。ファイル`value.bin`には、etcdから取り出した別の値が、キーなしで保存されています。
-  stage: {view: keys}
+      名前空間`default`にSecret `db`があります。ファイル`value.bin`には、etcdの別の値がキーなしで入っています。
+  stage: {view: overview, tab: copies}
   remember:
     revision: <<db>>.mod_revision
     file: file("~/value.bin")
@@ -103,9 +100,6 @@ steps:
       ko: '바뀌었거나 삭제됨: `{string(file("~/value.bin") == was.file ? "db" : "value.bin")}`'
       ja: '`{string(file("~/value.bin") == was.file ? "db" : "value.bin")}`が変更または削除されました。'
   hints:
-  - en: A value starts with its envelope, and its strings are readable. `resourceVersion` is not in the value; etcd keeps that number beside it.
-    ko: 값은 엔벨로프로 시작하고, 문자열은 그대로 읽을 수 있습니다. `resourceVersion` 번호는 값 안에 없고 etcd가 따로 보관합니다.
-    ja: 値はエンベロープで始まり、文字列はそのまま読めます。`resourceVersion`は値の中にはなく、etcdが別に保持しています。
   - en: The Secret's key follows the usual pattern. Read the end of its value, and its `ModRevision`. Then read the start of the file. In a hexdump, a word can continue on the next line.
     ko: 시크릿의 키는 일반 규칙을 따릅니다. 값의 끝부분과 `ModRevision` 값을 읽고, 파일의 앞부분을 읽으세요. hexdump에서는 단어가 다음 줄로 이어질 수 있습니다.
     ja: Secretのキーは通常の規則どおりです。値の末尾と`ModRevision`を読み、次にファイルの先頭を読んでください。hexdumpでは、単語が次の行に続くことがあります。
@@ -141,9 +135,9 @@ refused:
 - {keep: 1, moves: [etcdctl put /registry/secrets/default/db guess]}
 recap:
   points:
-  - en: Encoding is not encryption. By default, anyone with access to etcd can read every value, even a Secret.
-    ko: 인코딩은 암호화가 아닙니다. 기본 설정에서는 etcd에 접근할 수 있으면 시크릿을 포함한 모든 값을 읽을 수 있습니다.
-    ja: エンコードは暗号化ではありません。デフォルトでは、etcdにアクセスできればSecretを含むすべての値を読めます。
+  - en: etcd stores any bytes, and does not interpret them.
+    ko: etcd는 어떤 바이트든 저장하며, 그 내용을 해석하지 않습니다.
+    ja: etcdはどんなバイト列でも保存し、その内容を解釈しません。
   - en: A protobuf value has the prefix `k8s`, then its type, then the object. Its fields have numbers in place of names.
     ko: protobuf 값은 `k8s` 접두사, 타입, 오브젝트 순서입니다. 필드에는 이름 대신 번호가 쓰입니다.
     ja: protobufの値は、プレフィックス`k8s`、型、オブジェクトの順に並びます。フィールドには、名前の代わりに番号が使われます。

@@ -4,6 +4,7 @@ challenge: true
 follows: deletion
 title: {en: Finish a cleanup, ko: 정리 마무리하기, ja: 後片付けを終える}
 track: storage
+focused: true
 minutes: 5
 variables:
 - {name: stuck, kind: choice, default: orders, choices: [orders, refunds, invoices]}
@@ -35,9 +36,9 @@ setup:
 - kubectl delete configmap <<stuck>> --wait=false
 - {sleep: 4s}
 commands:
-- kubectl get KIND NAME -o yaml
-- kubectl delete KIND NAME --wait=false
-- kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'
+- kubectl get TYPE NAME -o yaml
+- kubectl delete TYPE NAME --wait=false
+- kubectl edit TYPE NAME
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
@@ -53,7 +54,7 @@ steps:
       同僚がConfigMap `invoices`、`orders`、`refunds`のうち1個を削除しましたが、3個とも残っています。その削除を完了させてください。次に、Deployment `<<app>>`と、それが所有するものをすべて削除してください。
 
       バックアップのコントローラーは動いていません。削除するもののバックアップは不要です。
-  stage: {view: keys, key: /registry/deployments/default/<<app>>}
+  stage: {view: overview, tab: keys, key: /registry/configmaps/default/}
   remember:
     uids: objects("configmaps", "default").map(c, c.metadata.uid)
   goals:
@@ -66,7 +67,6 @@ steps:
   - text: {en: "`<<app>>` and its ReplicaSet are gone", ko: "`<<app>>` 디플로이먼트와 그 레플리카셋이 없음", ja: "`<<app>>`とそのReplicaSetがない"}
     cel: <<owners>> == []
     now: {en: "{size(<<owners>>)} left.", ko: "{size(<<owners>>)}개가 남았습니다.", ja: "{size(<<owners>>)}個が残っています。"}
-    show: {view: keys, key: /registry/deployments/default/<<app>>}
   - text: {en: No Pod of `<<app>>` is stored, ko: "`<<app>>`의 파드가 저장되어 있지 않음", ja: "`<<app>>`のPodが保存されていない"}
     cel: <<pods>> == []
     now: {en: "{size(<<pods>>)} left.", ko: "{size(<<pods>>)}개가 남았습니다.", ja: "{size(<<pods>>)}個が残っています。"}
@@ -80,41 +80,29 @@ steps:
   - text: {en: No key is deleted with etcdctl, ko: etcdctl로 키를 삭제하지 않음, ja: etcdctlでキーを削除しない}
     cel: '!changes.exists(c, c.key.startsWith("/registry/") && c.type == "delete" && c.writer == "etcdctl")'
     lost:
-      en: etcdctl deleted a key directly, which bypasses the deletion in kube-apiserver.
-      ko: etcdctl로 키를 직접 삭제해서 kube-apiserver의 삭제 절차를 건너뛰었습니다.
-      ja: etcdctlでキーを直接削除したため、kube-apiserverの削除手順を通っていません。
+      en: etcdctl deleted a key directly, which bypasses the deletion in the API server.
+      ko: etcdctl로 키를 직접 삭제해서 API 서버의 삭제 절차를 건너뛰었습니다.
+      ja: etcdctlでキーを直接削除したため、APIサーバーの削除手順を通っていません。
   advice:
   - when: >-
       (running_commands + last_command).exists(c, c.line.matches("delete .*<<stuck>>") && <<marked>> != null
       || c.line.matches("delete .*pods?[ /]") && <<owners>> == [] && <<pods>> != [])
     text:
-      en: Deleting again does not remove a finalizer, even with `--force`. If kubectl is waiting, press Ctrl-C. Then patch the object.
-      ko: 다시 삭제하거나 `--force` 플래그를 붙여도 파이널라이저는 없어지지 않습니다. kubectl이 기다리고 있다면 Ctrl-C를 누르세요. 그런 다음 오브젝트를 패치하세요.
-      ja: もう一度削除しても、`--force`を付けても、ファイナライザーは外れません。kubectlが待っている場合はCtrl-Cを押します。その後、オブジェクトにパッチを当ててください。
+      en: Deleting does not remove a finalizer. If kubectl is waiting, press Ctrl-C.
+      ko: 삭제 명령은 파이널라이저를 제거하지 않습니다. kubectl이 기다리고 있다면 Ctrl-C를 누르세요.
+      ja: 削除してもファイナライザーは外れません。kubectlが待っている場合は、Ctrl-Cを押してください。
   - when: (running_commands + commands).exists(c, c.line.matches("delete .*pods?[ /]")) && <<owners>> != []
     text:
       en: The ReplicaSet replaces a deleted Pod. Delete the Deployment first. If kubectl is waiting, press Ctrl-C.
       ko: 파드를 삭제하면 레플리카셋이 새로 만듭니다. 디플로이먼트부터 삭제하세요. kubectl이 기다리고 있다면 Ctrl-C를 누르세요.
       ja: Podを削除しても、ReplicaSetが作り直します。先にDeploymentを削除してください。kubectlが待っている場合は、Ctrl-Cを押します。
   hints:
-  - en: An object that was deleted but is still there has a `deletionTimestamp`. Its `metadata` also says what it is waiting for.
-    ko: 삭제했는데도 남아 있는 오브젝트에는 `deletionTimestamp` 필드가 있습니다. 무엇을 기다리는지도 `metadata`에 적혀 있습니다.
-    ja: 削除したのに残っているオブジェクトには、`deletionTimestamp`があります。何を待っているかも、`metadata`に書かれています。
-  - en: Find the marked ConfigMap with `kubectl get configmaps -o yaml`, and remove its finalizer. Delete the Deployment before you deal with its Pod, or the Pod is replaced.
-    ko: "`kubectl get configmaps -o yaml` 명령으로 삭제 표시된 컨피그맵을 찾아 파이널라이저를 제거하세요. 파드보다 디플로이먼트를 먼저 삭제해야 파드가 다시 생기지 않습니다."
-    ja: "`kubectl get configmaps -o yaml`で削除の印があるConfigMapを探し、ファイナライザーを外します。Podより先にDeploymentを削除しないと、Podが作り直されます。"
-  - en: |-
-      The Pod has a finalizer too. Delete the Deployment, and then remove that finalizer:
-      `kubectl delete deployment <<app>>`
-      `kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":null}}'`
-    ko: |-
-      파드에도 파이널라이저가 있습니다. 디플로이먼트를 삭제한 뒤 그 파이널라이저를 제거하세요.
-      `kubectl delete deployment <<app>>`
-      `kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":null}}'`
-    ja: |-
-      Podにもファイナライザーがあります。Deploymentを削除してから、そのファイナライザーを取り除いてください。
-      `kubectl delete deployment <<app>>`
-      `kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":null}}'`
+  - en: "`kubectl get configmaps -o yaml` shows which one has a `deletionTimestamp`. Remove its finalizer. Then delete the Deployment, and see what its Pod is waiting for."
+    ko: "`kubectl get configmaps -o yaml` 명령으로 `deletionTimestamp` 필드가 있는 컨피그맵을 찾아 파이널라이저를 제거하세요. 그다음 디플로이먼트를 삭제하고, 파드가 무엇을 기다리는지 확인하세요."
+    ja: "`kubectl get configmaps -o yaml`で`deletionTimestamp`のあるものを探し、ファイナライザーを外してください。次にDeploymentを削除し、Podが何を待っているかを確認してください。"
+  - en: The Pod has a finalizer too. Remove it with `kubectl edit pod NAME`, after deleting the Deployment.
+    ko: 파드에도 파이널라이저가 있습니다. 디플로이먼트를 삭제한 뒤 `kubectl edit pod NAME` 명령으로 제거하세요.
+    ja: Podにもファイナライザーがあります。Deploymentを削除してから、`kubectl edit pod NAME`で外してください。
 solution:
 - - kubectl get configmaps -o custom-columns=NAME:.metadata.name,DELETED:.metadata.deletionTimestamp
   - &finish kubectl patch configmap <<stuck>> -p '{"metadata":{"finalizers":null}}'
@@ -147,6 +135,6 @@ recap:
     ko: 기본적으로 소유자가 먼저 삭제되고, 소유된 오브젝트는 그 뒤에 가비지 컬렉터가 삭제합니다.
     ja: デフォルトでは所有者が先に削除され、所有されていたものはガベージコレクターが後から削除します。
   commands:
-  - kubectl delete KIND NAME --wait=false
-  - kubectl get KIND NAME -o jsonpath='{.metadata.finalizers}'
-  - kubectl patch KIND NAME -p '{"metadata":{"finalizers":null}}'
+  - kubectl delete TYPE NAME --wait=false
+  - kubectl get TYPE NAME -o jsonpath='{.metadata.finalizers}'
+  - kubectl edit TYPE NAME

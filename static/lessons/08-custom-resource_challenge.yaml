@@ -4,6 +4,7 @@ challenge: true
 follows: custom-resource
 title: {en: Define a kind of your own, ko: 새 종류 직접 정의하기, ja: 独自の種類を定義する}
 track: versions
+focused: true
 minutes: 5
 variables:
 - {name: group, kind: choice, default: ci.acme.io, choices: [ci.acme.io, build.acme.io, jobs.acme.io]}
@@ -18,24 +19,19 @@ files:
     apiVersion: apiextensions.k8s.io/v1
     kind: CustomResourceDefinition
     metadata:
-      name: crontabs.example.com
+      name: websites.example.com
     spec:
       group: example.com
-      scope: Namespaced
-      names: {kind: CronTab, plural: crontabs, singular: crontab}
+      names:
+        kind: Website
+        plural: websites
       versions:
       - name: v1
         served: true
         storage: true
         schema:
-          openAPIV3Schema:
-            type: object
-            properties:
-              spec:
-                type: object
-                properties:
-                  image: {type: string}
-                  replicas: {type: integer}
+          openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
+      scope: Namespaced
   ~/worker.yaml: |
     apiVersion: <<group>>/<<version>>
     kind: Worker
@@ -48,16 +44,24 @@ files:
 setup:
 - kubectl create namespace builds
 commands:
-- kubectl apply -f crd.yaml
-- kubectl apply -f my-cron.yaml
-- etcdctl get --keys-only --prefix /registry/example.com/
+- kubectl apply -f FILE
+- etcdctl get --keys-only --prefix /registry/ | grep NAME
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: The cluster does not know the kind Worker. Define it, with the plural `workers`, by editing `crd.yaml`. Then apply `worker.yaml` unchanged.
-    ko: 클러스터는 Worker라는 종류를 모릅니다. `crd.yaml` 파일을 고쳐 이 종류를 정의하세요. 복수형 이름은 `workers`입니다. 그런 다음 `worker.yaml` 파일을 그대로 적용하세요.
-    ja: クラスターは、Workerという種類を知りません。`crd.yaml`を書き換え、複数形を`workers`として定義してください。その後、`worker.yaml`をそのまま適用します。
-  stage: {view: keys, key: /registry/namespaces/builds, open: ~/worker.yaml}
+    en: |-
+      Another team needs the kind Worker, with the plural `workers`. Their `worker.yaml` has `apiVersion: <<group>>/<<version>>`.
+
+      Change the definition's group, names and version to match, and apply it. Then apply their file.
+    ko: |-
+      다른 팀에 Worker라는 종류가 필요합니다. 복수형은 `workers`이고, 그 팀의 `worker.yaml` 파일에는 `apiVersion: <<group>>/<<version>>` 줄이 있습니다.
+
+      정의의 그룹, 이름, 버전을 여기에 맞게 고쳐 적용하세요. 그다음 그 팀의 파일을 적용하세요.
+    ja: |-
+      別のチームが、Workerという種類を必要としています。複数形は`workers`で、そのチームの`worker.yaml`には`apiVersion: <<group>>/<<version>>`とあります。
+
+      定義のグループ、名前、バージョンをこれに合わせて適用してください。その後、そのファイルを適用してください。
+  stage: {view: overview, tab: keys, key: /registry/apiextensions.k8s.io/customresourcedefinitions/, open: ~/crd.yaml, line: 4}
   goals:
   - text:
       en: A definition matches `worker.yaml`
@@ -68,7 +72,6 @@ steps:
       en: '{string(<<crd>> == null ? "no definition of workers in that group" : <<crd>>.spec.names.kind + ", " + <<crd>>.spec.scope + ", " + <<crd>>.spec.versions.filter(v, v.served).map(v, v.name).join(", "))}'
       ko: '{string(<<crd>> == null ? "해당 그룹에 workers 정의 없음" : <<crd>>.spec.names.kind + ", " + <<crd>>.spec.scope + ", " + <<crd>>.spec.versions.filter(v, v.served).map(v, v.name).join(", "))}'
       ja: '{string(<<crd>> == null ? "そのグループにworkersの定義なし" : <<crd>>.spec.names.kind + ", " + <<crd>>.spec.scope + ", " + <<crd>>.spec.versions.filter(v, v.served).map(v, v.name).join(", "))}'
-    show: {view: keys, open: ~/crd.yaml, line: 6}
   - text:
       en: The Worker is stored, with both of its fields
       ko: Worker 오브젝트가 두 필드와 함께 저장됨
@@ -114,9 +117,9 @@ steps:
       <<crd>> != null && !(<<crd>>.spec.names.kind == "Worker" && <<crd>>.spec.scope == "Namespaced"
       && <<crd>>.spec.versions.exists(v, v.name == "<<version>>" && v.served))
     text:
-      en: The definition's version, kind or scope does not match the Worker. Run `kubectl delete crd workers.<<group>>` first, and then apply the corrected file.
-      ko: 정의의 버전, 종류 또는 범위가 Worker 오브젝트와 맞지 않습니다. 먼저 `kubectl delete crd workers.<<group>>` 명령을 실행한 뒤, 고친 파일을 적용하세요.
-      ja: 定義のバージョン、種類、スコープのいずれかが、Workerと合っていません。先に`kubectl delete crd workers.<<group>>`を実行してから、修正したファイルを適用してください。
+      en: "The definition does not match the Worker: compare its version and kind. Run `kubectl delete crd workers.<<group>>` first, and then apply the corrected file."
+      ko: 정의가 Worker와 맞지 않습니다. 버전과 종류를 비교하세요. 먼저 `kubectl delete crd workers.<<group>>` 명령을 실행한 뒤, 고친 파일을 적용하세요.
+      ja: 定義がWorkerと一致しません。バージョンと種類を比べてください。先に`kubectl delete crd workers.<<group>>`を実行してから、直したファイルを適用してください。
   - when: last_command.exists(c, c.output.contains("must be spec.names.plural"))
     text:
       en: "`metadata.name` must be the plural, a dot and the group. Make all three agree."
@@ -128,9 +131,6 @@ steps:
       ko: 아직 맞는 정의가 없습니다. Worker 오브젝트의 그룹, 버전, 종류를 `crd.yaml` 파일에 적고 먼저 적용하세요.
       ja: 一致する定義がまだありません。Workerのグループ、バージョン、種類を`crd.yaml`に書き、先に適用してください。
   hints:
-  - en: The definition must match the object. Its `apiVersion` has the group and the version.
-    ko: 정의는 오브젝트와 맞아야 합니다. 그룹과 버전은 오브젝트의 `apiVersion` 필드에 있습니다.
-    ja: 定義はオブジェクトと一致する必要があります。グループとバージョンは、オブジェクトの`apiVersion`にあります。
   - en: In `crd.yaml`, change `metadata.name`, `group`, `names` and the version's `name`. Apply it, and then `worker.yaml`.
     ko: "`crd.yaml` 파일에서 `metadata.name`, `group`, `names` 필드와 버전의 `name` 필드를 고쳐 적용한 뒤 `worker.yaml` 파일을 적용하세요."
     ja: "`crd.yaml`の`metadata.name`、`group`、`names`とバージョンの`name`を書き換えて適用し、次に`worker.yaml`を適用します。"
@@ -138,38 +138,19 @@ steps:
     ko: 정의의 이름은 `workers.<<group>>`입니다. Worker 오브젝트를 저장한 뒤 `etcdctl get --keys-only --prefix /registry/ | grep workers` 명령으로 키를 찾으세요.
     ja: 定義の名前は`workers.<<group>>`です。Workerを保存した後、`etcdctl get --keys-only --prefix /registry/ | grep workers`でキーを確認できます。
 solution:
-- - &define "sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g; s/name: v1$/name: <<version>>/' crd.yaml | kubectl apply -f -"
+- - &define "sed 's/example.com/<<group>>/; s/Website/Worker/; s/website/worker/g; s/name: v1$/name: <<version>>/' crd.yaml | kubectl apply -f -"
   - kubectl apply -f worker.yaml
   - etcdctl get --keys-only --prefix /registry/ | grep workers
 also:
-# A schema can also accept any field.
-- moves:
-  - file: ~/workers.yaml
-    text: |
-      apiVersion: apiextensions.k8s.io/v1
-      kind: CustomResourceDefinition
-      metadata: {name: workers.<<group>>}
-      spec:
-        group: <<group>>
-        scope: Namespaced
-        names: {kind: Worker, plural: workers}
-        versions:
-        - name: <<version>>
-          served: true
-          storage: true
-          schema:
-            openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
-  - kubectl create -f workers.yaml
-  - kubectl create -f worker.yaml
 # A wrong definition can be deleted.
 - moves:
-  - sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g' crd.yaml | kubectl apply -f -
+  - sed 's/example.com/<<group>>/; s/Website/Worker/; s/website/worker/g' crd.yaml | kubectl apply -f -
   - *define
   - kubectl delete crd workers.<<group>>
   - *define
   - kubectl apply -f worker.yaml
 - moves:
-  - "sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g; s/name: v1$/name: <<version>>/; s/Namespaced/Cluster/' crd.yaml | kubectl apply -f -"
+  - "sed 's/example.com/<<group>>/; s/Website/Worker/; s/website/worker/g; s/name: v1$/name: <<version>>/; s/Namespaced/Cluster/' crd.yaml | kubectl apply -f -"
   - kubectl delete crd workers.<<group>>
   - *define
   - kubectl apply -f worker.yaml
@@ -177,22 +158,17 @@ refused:
 # The version stays `v1`, and cannot be corrected by applying again.
 - goal: 1
   moves:
-  - sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g' crd.yaml | kubectl apply -f -
+  - sed 's/example.com/<<group>>/; s/Website/Worker/; s/website/worker/g' crd.yaml | kubectl apply -f -
   - *define
 # The name of the definition is not changed.
 - goal: 1
-  moves: ["sed '5,$s/example.com/<<group>>/; s/CronTab/Worker/; 5,$s/crontab/worker/g' crd.yaml | kubectl apply -f -"]
+  moves: ["sed '5,$s/example.com/<<group>>/; s/Website/Worker/; 5,$s/website/worker/g' crd.yaml | kubectl apply -f -"]
 - {goal: 1, moves: [kubectl apply -f worker.yaml]}
 # The object is changed to fit the old definition.
 - goal: 1
   moves:
   - kubectl apply -f crd.yaml
-  - sed 's|<<group>>/<<version>>|example.com/v1|; s/Worker/CronTab/' worker.yaml | kubectl apply -f -
-# A field that the schema lacks is dropped.
-- goal: 2
-  moves:
-  - "sed 's/example.com/<<group>>/; s/CronTab/Worker/; s/crontab/worker/g; s/name: v1$/name: <<version>>/; /replicas/d' crd.yaml | kubectl apply -f -"
-  - kubectl apply --validate=false -f worker.yaml
+  - sed 's|<<group>>/<<version>>|example.com/v1|; s/Worker/Website/' worker.yaml | kubectl apply -f -
 # The key has no version.
 - goal: 3
   moves: [*define, kubectl apply -f worker.yaml, {enter: /registry/<<group>>/<<version>>/workers/builds/<<worker>>, goal: 3}]

@@ -4,6 +4,7 @@ challenge: true
 follows: storage-versions
 title: {en: Retire an API version, ko: API 버전 폐기하기, ja: APIバージョンを廃止する}
 track: versions
+focused: true
 minutes: 5
 variables:
 - {name: old, kind: choice, default: v1beta1, choices: [v1beta1, v1alpha2, v1beta3]}
@@ -28,38 +29,28 @@ files:
       names: {kind: Backup, plural: backups}
       versions:
       - name: <<old>>
-        served: true
         storage: true
-        schema:
-          openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
-      - name: <<new>>
         served: true
+        schema: {openAPIV3Schema: {type: object}}
+      - name: <<new>>
         storage: false
-        schema:
-          openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
-  ~/migration.yaml: |
-    apiVersion: storagemigration.k8s.io/v1
-    kind: StorageVersionMigration
-    metadata:
-      name: backups
-    spec:
-      resource: {group: acme.io, resource: backups}
+        served: true
+        schema: {openAPIV3Schema: {type: object}}
 setup:
 - kubectl create namespace billing
 - kubectl apply -f backups.yaml
 - kubectl wait --for=condition=Established crd/backups.acme.io
 - for name in daily weekly; do for ns in default billing; do echo '{"apiVersion":"acme.io/<<old>>","kind":"Backup","metadata":{"name":"'$name'"}}' | kubectl create -n $ns -f -; done; done
 commands:
-- kubectl apply -f toys-v1.yaml
-- kubectl get toys -A -o json | kubectl replace -f -
-- kubectl patch crd toys.example.com --subresource=status --type=merge -p '{"status":{"storedVersions":["v1"]}}'
+- kubectl get TYPE -A -o json | kubectl replace -f -
+- kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
     en: All clients of the custom resource Backup now use `<<new>>`. Remove `<<old>>` from its definition, which is in `backups.yaml`, and lose no Backup.
     ko: 사용자 정의 리소스 Backup의 클라이언트는 이제 모두 `<<new>>` 버전을 사용합니다. Backup 오브젝트를 하나도 잃지 않고 정의에서 `<<old>>` 버전을 제거하세요. 정의는 `backups.yaml` 파일에 있습니다.
     ja: カスタムリソースBackupのクライアントは、すべて`<<new>>`を使うようになりました。Backupを1つも失わずに、定義から`<<old>>`を削除してください。定義は`backups.yaml`にあります。
-  stage: {view: keys, key: /registry/acme.io/backups/default/daily, open: ~/backups.yaml, line: 12}
+  stage: {view: overview, tab: keys, key: /registry/acme.io/backups/, field: apiVersion, open: ~/backups.yaml, line: 11}
   remember:
     backups: <<all>>.map(k, key(k))
   goals:
@@ -81,7 +72,6 @@ steps:
       en: "{size(<<left>>)} of {size(<<all>>)} left to migrate."
       ko: "{size(<<all>>)}개 중 {size(<<left>>)}개가 남았습니다."
       ja: "{size(<<all>>)}個中{size(<<left>>)}個が残っています。"
-    show: {view: keys, key: /registry/acme.io/backups/billing/daily}
   - text:
       en: The definition no longer has `<<old>>`
       ko: 정의에 `<<old>>` 버전이 없음
@@ -91,7 +81,6 @@ steps:
       en: it has {string(<<crd>>.spec.versions.map(v, v.name).join(", "))}.
       ko: '버전 목록: {string(<<crd>>.spec.versions.map(v, v.name).join(", "))}'
       ja: 'バージョンの一覧: {string(<<crd>>.spec.versions.map(v, v.name).join(", "))}'
-    show: {view: keys, key: /registry/apiextensions.k8s.io/customresourcedefinitions/backups.acme.io}
   keep:
   - text:
       en: All 4 Backups stay readable
@@ -107,27 +96,24 @@ steps:
     text:
       en: "`storedVersions` still lists `<<old>>`, so keep it in the file for now. First move `storage: true`, migrate the Backups, and shorten that list."
       ko: "`storedVersions` 목록에 아직 `<<old>>` 버전이 있으므로 파일에도 남겨 두세요. 먼저 `storage: true` 표시를 옮기고, Backup 오브젝트를 마이그레이션한 뒤 목록을 줄여야 합니다."
-      ja: "`storedVersions`にまだ`<<old>>`があるため、ファイルにも残しておきます。先に`storage: true`を移し、Backupを移行してから、この一覧を縮めてください。"
+      ja: "`storedVersions`にまだ`<<old>>`があるため、ファイルにも残しておきます。先に`storage: true`を移し、Backupを移行してから、このリストから外してください。"
   - when: <<left>> != [] && requests.exists(r, r.resource.startsWith("backups") && r.verb in ["PUT", "PATCH"])
     text:
       en: Some Backups are still `<<old>>`. Once `<<new>>` is the storage version, write them again, in all namespaces.
       ko: 아직 `<<old>>` 버전인 Backup 오브젝트가 있습니다. `<<new>>` 버전을 스토리지 버전으로 만든 뒤 모든 네임스페이스에서 다시 쓰세요.
-      ja: "`<<old>>`のままのBackupがあります。`<<new>>`をストレージバージョンにしてから、すべての名前空間で書き込み直してください。"
+      ja: "`<<old>>`のままのBackupがあります。`<<new>>`をストレージバージョンにしてから、すべての名前空間で書き直してください。"
   hints:
-  - en: "A write stores an object in the version that has `storage: true`. Check which one that is before you migrate."
-    ko: "오브젝트는 `storage: true` 표시가 있는 버전으로 저장됩니다. 마이그레이션 전에 어느 버전인지 확인하세요."
-    ja: "オブジェクトは、`storage: true`が付いたバージョンで保存されます。移行の前に、それがどちらかを確認してください。"
-  - en: Swap the two `storage` values, and apply the file. Write every Backup again, in all namespaces. Shorten `storedVersions`. (Applying `migration.yaml` does both.) Only then remove `<<old>>` from the file, and apply it.
-    ko: 두 `storage` 값을 맞바꿔 적용하고, 모든 네임스페이스의 Backup 오브젝트를 다시 쓰세요. `storedVersions` 목록도 줄입니다. `migration.yaml` 파일을 적용하면 두 가지가 모두 처리됩니다. 그런 다음에야 파일에서 `<<old>>` 버전을 지우고 적용합니다.
-    ja: 2つの`storage`の値を入れ替えて適用し、すべての名前空間のBackupを書き込み直します。続いて`storedVersions`を縮めます(`migration.yaml`を適用すると、両方が行われます)。その後で、ファイルの`<<old>>`を削除して適用します。
+  - en: Swap the two `storage` values, and apply. Write every Backup again. Shorten `storedVersions`. Only then remove `<<old>>`, and apply.
+    ko: 두 `storage` 값을 서로 바꿔 적용하세요. 모든 Backup을 다시 쓰고 `storedVersions` 목록을 줄이세요. 그런 다음에 `<<old>>` 버전을 지우고 적용하세요.
+    ja: 2つの`storage`の値を入れ替えて適用します。すべてのBackupを書き直し、`storedVersions`から古いバージョンを外します。その後で`<<old>>`を削除して適用してください。
   - en: After writing them yourself, run `kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'`.
     ko: 직접 다시 썼다면 `kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'` 명령을 실행하세요.
-    ja: 自分で書き込み直した場合は、`kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'`を実行します。
+    ja: 自分で書き直した場合は、`kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'`を実行します。
 solution:
-- - &switch "sed -i '12s/true/false/; 17s/false/true/' backups.yaml && kubectl apply -f backups.yaml"
+- - &switch "sed -i '11s/true/false/; 15s/false/true/' backups.yaml && kubectl apply -f backups.yaml"
   - &migrate kubectl get backups -A -o json | kubectl replace -f -
   - &declare kubectl patch crd backups.acme.io --subresource=status --type=merge -p '{"status":{"storedVersions":["<<new>>"]}}'
-  - &remove sed 10,14d backups.yaml | kubectl apply -f -
+  - &remove sed 10,13d backups.yaml | kubectl apply -f -
 also:
 # Patches change the definition, and any write migrates an object.
 - moves:
@@ -135,11 +121,9 @@ also:
   - kubectl annotate backups --all -A migrated=yes
   - *declare
   - kubectl patch crd backups.acme.io --type=json -p '[{"op":"remove","path":"/spec/versions/0"}]'
-# A StorageVersionMigration writes the objects, and shortens the list.
-- moves: [*switch, kubectl apply -f migration.yaml, kubectl wait -f migration.yaml --for=condition=Succeeded --timeout=3m, {sleep: 1s}, *remove]
 refused:
 # The old version is removed first.
-- {goal: 1, moves: ["sed '10,14d; 17s/false/true/' backups.yaml | kubectl apply -f -"]}
+- {goal: 1, moves: ["sed '10,13d; 15s/false/true/' backups.yaml | kubectl apply -f -"]}
 # Without the migration, the version is removed while every value still needs it.
 - {keep: 1, moves: [*switch, *declare, *remove]}
 # A rewrite before the switch stores the old version again.
@@ -150,14 +134,14 @@ recap:
   points:
   - en: A new storage version rewrites nothing. Each value keeps its version until it is written again.
     ko: 스토리지 버전을 바꿔도 기존 값은 그대로입니다. 값은 다시 쓸 때까지 이전 버전으로 남습니다.
-    ja: ストレージバージョンを変えても、既存の値はそのままです。値は、書き込み直すまで元のバージョンで残ります。
+    ja: ストレージバージョンを変えても、既存の値はそのままです。値は、書き直すまで元のバージョンで残ります。
   - en: "To retire a version, move `storage: true`, rewrite every object, shorten `storedVersions`, and only then remove it. A StorageVersionMigration does the middle two steps."
     ko: "버전을 폐기하려면 `storage: true` 표시를 옮기고, 모든 오브젝트를 다시 쓰고, `storedVersions` 목록을 줄인 다음에 제거합니다. 가운데 두 작업은 StorageVersionMigration에 맡길 수 있습니다."
-    ja: "バージョンを廃止するには、`storage: true`を移し、全オブジェクトを書き込み直し、`storedVersions`を縮めてから削除します。2番目と3番目の手順は、StorageVersionMigrationに任せられます。"
+    ja: "バージョンを廃止するには、`storage: true`を移し、全オブジェクトを書き直し、`storedVersions`から外した後で削除します。2番目と3番目の手順は、StorageVersionMigrationに任せられます。"
   - en: kubectl shows the version that it requested, not the stored one.
     ko: kubectl이 보여 주는 것은 저장된 버전이 아니라 요청한 버전입니다.
     ja: kubectlが表示するのは、保存されたバージョンではなく、リクエストしたバージョンです。
   commands:
   - kubectl get crd NAME -o jsonpath='{.status.storedVersions}'
-  - kubectl get PLURAL -A -o json | kubectl replace -f -
+  - kubectl get TYPE -A -o json | kubectl patch -f - --type=merge -p '{}'
   - kubectl edit crd NAME --subresource=status

@@ -4,6 +4,7 @@ challenge: true
 follows: key-rotation
 title: {en: Retire an encryption key, ko: 암호화 키 폐기하기, ja: 暗号鍵を廃止する}
 track: encryption
+focused: true
 minutes: 5
 variables:
 - {name: old, kind: choice, default: march, choices: [march, spring, primary]}
@@ -27,8 +28,10 @@ expressions:
     || object("secrets", s.metadata.namespace, s.metadata.name).data != s.data)
     .map(s, s.metadata.namespace + "/" + s.metadata.name)
 world:
+  profile: kubeadm
   members: 1
   nodes: 0
+  controllers: false
   apiserver_flags: --etcd-compaction-interval=0
   encryption: |
     apiVersion: apiserver.config.k8s.io/v1
@@ -38,32 +41,22 @@ world:
       providers:
       - aescbc:
           keys:
-          - name: <<old>>
-            secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-      - identity: {}
-files:
-  ~/migration.yaml: |
-    apiVersion: storagemigration.k8s.io/v1
-    kind: StorageVersionMigration
-    metadata:
-      name: secrets
-    spec:
-      resource: {group: "", resource: secrets}
+            - {name: <<old>>, secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=}
 setup:
 - kubectl create namespace shop
 - for name in db smtp; do kubectl create secret generic $name --from-literal=password=$name-7f3a; done
 - for name in <<token>> payments tls-key; do kubectl -n shop create secret generic $name --from-literal=value=$name-91c2; done
 commands:
 - head -c 32 /dev/urandom | base64
-- kubectl get secrets -A -o json | kubectl replace -f -
-- kubectl apply -f migration.yaml
+- pkill kube-apiserver
+- kubectl get TYPE -A -o json | kubectl replace -f -
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
-    en: The encryption key `<<old>>` is being retired. Move every Secret to a new key, and lose none. Edit the configuration in the Encryption view.
-    ko: "`<<old>>` 암호화 키를 폐기합니다. 시크릿을 하나도 잃지 않고 모두 새 암호화 키로 옮기세요. 설정은 ‘암호화’ 뷰에서 편집합니다."
-    ja: 暗号鍵`<<old>>`を廃止します。Secretを1つも失わずに、すべて新しい暗号鍵へ移してください。設定は「暗号化」ビューで編集します。
-  stage: {view: encryption, tab: providers}
+    en: The encryption key `<<old>>` is being retired. Move every Secret to a new key, and lose none.
+    ko: 암호화 키 `<<old>>`의 사용을 중단하려고 합니다. 시크릿을 하나도 잃지 말고 모두 새 암호화 키로 옮기세요.
+    ja: 暗号鍵`<<old>>`の使用をやめます。Secretを1つも失わずに、すべて新しい暗号鍵に移してください。
+  stage: {view: encryption, tab: values, open: /etc/kubernetes/enc/encryption.yaml}
   remember:
     secrets: objects("secrets", "")
   goals:
@@ -79,8 +72,7 @@ steps:
       en: '{size(<<stored>>.filter(n, n in ["", "<<old>>"] || n in <<stale>>))} of {size(keys("/registry/secrets/"))} left to move.'
       ko: '{size(keys("/registry/secrets/"))}개 중 {size(<<stored>>.filter(n, n in ["", "<<old>>"] || n in <<stale>>))}개가 남았습니다.'
       ja: '{size(keys("/registry/secrets/"))}個中{size(<<stored>>.filter(n, n in ["", "<<old>>"] || n in <<stale>>))}個が残っています。'
-    show: {view: encryption, tab: values}
-  - text: {en: kube-apiserver no longer has `<<old>>`, ko: "kube-apiserver에 `<<old>>` 암호화 키가 없음", ja: kube-apiserverに`<<old>>`がない}
+  - text: {en: The API server no longer has `<<old>>`, ko: "API 서버에 `<<old>>` 암호화 키가 없음", ja: APIサーバーに`<<old>>`がない}
     cel: apiservers[0].ready && providers("secrets").all(p, p.key_name != "<<old>>") && <<stale>> == []
     now:
       en: '{string(!apiservers[0].ready ? (<<up>> ? (<<legible>> ? "it is restarting." : "it is not ready, and cannot read every Secret.") : "it is not running.") : "it has " + (<<keys>> == [] ? "no key" : <<keys>>.map(name, name + (name != "<<old>>" && name in <<stale>> ? " (the secret of <<old>>)" : "")).join(", ")) + ".")}'
@@ -93,98 +85,56 @@ steps:
       en: 'Gone, changed or unreadable: {<<lost>>}'
       ko: '없어졌거나 바뀌었거나 읽을 수 없는 시크릿: {<<lost>>}'
       ja: '消失、変更、または読み込み不能: {<<lost>>}'
+  advice:
+  - when: apiservers.exists(s, s.encryption == null)
+    text:
+      en: If the API server stays down, its file has a mistake. Indent every key alike, check each `secret`, save, and run `systemctl restart kubelet`.
+      ko: API 서버가 시작되지 않으면 파일에 잘못이 있는 것입니다. 모든 암호화 키의 들여쓰기를 맞추고 `secret` 값을 확인해 저장한 뒤 `systemctl restart kubelet` 명령을 실행하세요.
+      ja: APIサーバーが起動しない場合は、ファイルに誤りがあります。すべての暗号鍵の字下げをそろえ、`secret`を確認して保存し、`systemctl restart kubelet`を実行してください。
+  - when: apiservers[0].ready && apiservers[0].encryption != file("/etc/kubernetes/enc/encryption.yaml").text
+    text:
+      en: The API server reads that file only at startup. Restart it with `pkill kube-apiserver`.
+      ko: API 서버는 시작할 때만 이 파일을 읽습니다. `pkill kube-apiserver` 명령으로 재시작하세요.
+      ja: APIサーバーがこのファイルを読むのは起動時だけです。`pkill kube-apiserver`で再起動してください。
   hints:
-  - en: The first key in the list writes, and every key reads. So it takes two changes of the configuration, with something in between.
-    ko: 목록의 첫 번째 암호화 키로 쓰고, 모든 암호화 키로 읽습니다. 따라서 설정을 두 번 바꾸고, 그 사이에 할 일이 하나 있습니다.
-    ja: 書き込みには一覧の先頭の暗号鍵が、読み込みにはすべての暗号鍵が使われます。設定は2回変更し、その間に作業が1つ入ります。
-  - en: Put a new key before `<<old>>`, and apply that. Then write every Secret again, in all namespaces. Only then remove `<<old>>`.
-    ko: 새 암호화 키를 `<<old>>` 앞에 추가해 적용하고, 모든 네임스페이스의 시크릿을 다시 쓰세요. 그런 다음에야 `<<old>>` 암호화 키를 제거합니다.
-    ja: 新しい暗号鍵を`<<old>>`の前に追加して適用し、すべての名前空間のSecretを書き込み直します。`<<old>>`を削除するのは、その後です。
-  - en: "`kubectl get secrets -A -o json | kubectl replace -f -` writes them all again. So does `kubectl apply -f migration.yaml`, within two minutes."
-    ko: "`kubectl get secrets -A -o json | kubectl replace -f -` 명령으로 모두 다시 쓸 수 있습니다. `kubectl apply -f migration.yaml` 명령을 실행해도 2분 안에 다시 씁니다."
-    ja: "`kubectl get secrets -A -o json | kubectl replace -f -`で、すべてを書き込み直せます。`kubectl apply -f migration.yaml`でも、2分以内に書き込み直されます。"
+  - en: Put a new key above `<<old>>`, and restart. Write every Secret again. Only then remove `<<old>>`, and restart.
+    ko: "`<<old>>` 위에 새 암호화 키를 넣고 재시작하세요. 모든 시크릿을 다시 쓰세요. 그런 다음에 `<<old>>` 줄을 지우고 재시작하세요."
+    ja: "`<<old>>`の上に新しい暗号鍵を追加して再起動します。すべてのSecretを書き直します。その後で`<<old>>`を外して再起動してください。"
+  - en: "`kubectl get secrets -A -o json | kubectl replace -f -` writes them all again."
+    ko: "`kubectl get secrets -A -o json | kubectl replace -f -` 명령으로 모두 다시 쓸 수 있습니다."
+    ja: "`kubectl get secrets -A -o json | kubectl replace -f -`で、すべて書き直せます。"
 solution:
-- - &both
-    encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - {name: april, secret: YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXphYmNkZWY=}
-            - {name: <<old>>, secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=}
-        - identity: {}
-  - {sleep: 3s}
-  - kubectl get secrets -A -o json | kubectl replace -f -
-  - &new
-    encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - {name: april, secret: YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXphYmNkZWY=}
-        - identity: {}
+- - &add 'sed -i -e /april/d -e "/keys:/a\\        - {name: april, secret: $(head -c 32 /dev/urandom | base64)}" /etc/kubernetes/enc/encryption.yaml'
+  - &restart pkill kube-apiserver
+  - &wait {sleep: 5s}
+  - &rewrite kubectl get secrets -A -o json | kubectl replace -f -
+  - &remove sed -i /<<old>>/d /etc/kubernetes/enc/encryption.yaml
+  - *restart
+  - *wait
 also:
 # Any write stores the value again.
-- moves: [*both, {sleep: 3s}, kubectl label secrets --all -A rotated=yes, *new]
-- moves: [*both, {sleep: 3s}, kubectl apply -f migration.yaml, kubectl wait -f migration.yaml --for=condition=Succeeded --timeout=3m, *new]
-# The old secret under another name can still be removed.
-- moves:
-  - *both
-  - {sleep: 3s}
-  - kubectl get secrets -A -o json | kubectl replace -f -
-  - &renamed
-    encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - name: april
-              secret: YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXphYmNkZWY=
-            - name: retired
-              secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=
-        - identity: {}
-  - {sleep: 5s}
-  - *new
+- moves: [*add, *restart, *wait, kubectl label secrets --all -A rotated=yes, *remove, *restart, *wait]
 refused:
-# kube-apiserver still has the old secret, under another name.
-- {goal: 3, moves: [*both, {sleep: 3s}, kubectl get secrets -A -o json | kubectl replace -f -, *renamed]}
+- {goal: 1, moves: [*add, "sed -i 8s/=}/}/ /etc/kubernetes/enc/encryption.yaml", *restart, *wait]}
+- {goal: 1, moves: [*add]}
+# The API server still has the old secret, under another name.
+- {goal: 3, moves: [*add, *restart, *wait, *rewrite, sed -i s/<<old>>/retired/ /etc/kubernetes/enc/encryption.yaml, *restart, *wait]}
 # Replacing the key at once makes every Secret unreadable.
-- {keep: 1, moves: [*new]}
+- {keep: 1, moves: [*add, *remove, *restart, *wait]}
 # The Secrets in the other namespace still need the old key.
-- {goal: 2, moves: [*both, {sleep: 3s}, kubectl get secrets -o json | kubectl replace -f -]}
-- {keep: 1, moves: [*both, {sleep: 3s}, kubectl delete secrets --all -A, *new]}
+- {goal: 2, moves: [*add, *restart, *wait, kubectl get secrets -o json | kubectl replace -f -]}
+- {keep: 1, moves: [*add, *restart, *wait, kubectl delete secrets --all -A]}
 # A new name for the old secret is not a new key.
-- goal: 1
-  moves:
-  - encryption: |
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc:
-            keys:
-            - {name: april, secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=}
-            - {name: <<old>>, secret: c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Pz8/Pz8=}
-        - identity: {}
+- {goal: 1, moves: [sed -i 8p /etc/kubernetes/enc/encryption.yaml; sed -i 8s/<<old>>/april/ /etc/kubernetes/enc/encryption.yaml, *restart, *wait]}
 recap:
   points:
-  - en: Encryption applies when a value is written. Stored values stay as they are until you rewrite them, by hand or with a StorageVersionMigration.
-    ko: 암호화는 값을 쓸 때 적용됩니다. 저장된 값은 직접 또는 StorageVersionMigration으로 다시 쓰기 전까지 그대로입니다.
-    ja: 暗号化は、値の書き込み時に適用されます。保存済みの値は、手動かStorageVersionMigrationで書き込み直すまで変わりません。
+  - en: With several API servers, first add the new key as the second one on all of them. Otherwise one writes what another cannot read.
+    ko: API 서버가 여러 대라면 먼저 모든 서버에 새 암호화 키를 두 번째 자리에 추가하세요. 그러지 않으면 한 서버가 쓴 값을 다른 서버가 읽지 못합니다.
+    ja: APIサーバーが複数ある場合は、まず全サーバーに新しい暗号鍵を2番目として追加します。そうしないと、あるサーバーが書いた値を別のサーバーが読めません。
   - {en: "The first key writes, and every key reads.", ko: "첫 번째 암호화 키로 쓰고, 모든 암호화 키로 읽습니다.", ja: 書き込みには先頭の暗号鍵が、読み込みにはすべての暗号鍵が使われます。}
   - en: Old revisions and backups still need the old key, so keep a copy of it.
     ko: 이전 리비전과 백업에는 이전 암호화 키가 계속 필요하니 사본을 보관하세요.
     ja: 古いリビジョンとバックアップには古い暗号鍵が必要なため、控えを保管してください。
   commands:
   - etcdctl get KEY | hexdump -C | head
-  - kubectl get secrets -A -o json | kubectl replace -f -
+  - kubectl get secrets -A -o json | kubectl patch -f - --type=merge -p '{}'

@@ -4,6 +4,7 @@ challenge: true
 follows: kms
 title: {en: Move to a new KEK, ko: 새 KEK로 옮기기, ja: 新しいKEKへ移行する}
 track: encryption
+focused: true
 minutes: 5
 variables:
 - {name: other, kind: choice, default: configmaps, choices: [configmaps, serviceaccounts]}
@@ -38,9 +39,8 @@ setup:
 - kubectl -n shop create serviceaccount checkout
 - kms-plugin stop
 commands:
-- kms-plugin start
-- kms-plugin rotate
-- kubectl get secrets -A -o json | kubectl replace -f -
+- kms-plugin help
+- kubectl get TYPE -A -o json | kubectl replace -f -
 steps:
 - title: {en: Your turn, ko: 직접 해 보기, ja: やってみましょう}
   text:
@@ -60,7 +60,6 @@ steps:
       en: '{string(<<plugin>>.running ? "running" : "stopped")}'
       ko: '{string(<<plugin>>.running ? "실행 중" : "중지됨")}'
       ja: '{string(<<plugin>>.running ? "動作中" : "停止中")}'
-    show: {view: encryption, tab: kms}
   - text:
       en: Every Secret is stored under a new KEK
       ko: 모든 시크릿이 새 KEK로 저장됨
@@ -72,14 +71,13 @@ steps:
       ja: '{size(keys("/registry/secrets/"))}個中{size(<<secrets>>)}個が残っています。'
   - text:
       en: Every other encrypted value is stored under a new KEK
-      ko: KMS 공급자가 암호화하는 나머지 값도 모두 새 KEK로 저장됨
-      ja: KMSプロバイダーが暗号化する他の値も、すべて新しいKEKで保存されている
+      ko: 암호화된 나머지 값도 모두 새 KEK로 저장됨
+      ja: 暗号化されたほかの値も、すべて新しいKEKで保存されている
     cel: <<others>> == []
     now:
       en: "{size(<<others>>)} left to move."
       ko: "{size(<<others>>)}개가 남았습니다."
       ja: "{size(<<others>>)}個が残っています。"
-    show: {view: encryption, tab: values}
   keep:
   - text:
       en: The encrypted objects stay readable
@@ -87,27 +85,24 @@ steps:
       ja: 暗号化されたオブジェクトを引き続き読み込める
     cel: <<lost>> == []
     lost:
-      en: "Deleted or unreadable: {<<lost>>}. After a restart, kube-apiserver needs the plugin and the KEK to read a value."
-      ko: "삭제되었거나 읽을 수 없는 오브젝트: {<<lost>>}. 재시작한 kube-apiserver가 값을 읽으려면 플러그인과 KEK가 필요합니다."
-      ja: "削除済み、または読み込み不能: {<<lost>>}。再起動したkube-apiserverが値を読むには、プラグインとKEKが必要です。"
+      en: "Deleted or unreadable: {<<lost>>}. After a restart, the API server needs the plugin and the KEK to read a value."
+      ko: "삭제되었거나 읽을 수 없는 오브젝트: {<<lost>>}. 재시작한 API 서버가 값을 읽으려면 플러그인과 KEK가 필요합니다."
+      ja: "削除済み、または読み込み不能: {<<lost>>}。再起動したAPIサーバーが値を読むには、プラグインとKEKが必要です。"
   advice:
   - when: <<secrets>> != [] && requests.exists(r, r.resource == "secrets" && r.verb in ["PUT", "PATCH"])
     text:
-      en: Some Secrets still use `key-1`. Rotate, wait until writes use the new KEK, and then rewrite Secrets in all namespaces.
-      ko: 아직 `key-1` KEK를 쓰는 시크릿이 있습니다. KEK를 교체하고, 쓰기에 새 KEK가 사용될 때까지 기다린 뒤 모든 네임스페이스에서 다시 쓰세요.
-      ja: まだ`key-1`を使っているSecretがあります。KEKをローテーションし、書き込みが新しいKEKを使うまで待ってから、すべての名前空間で書き込み直してください。
+      en: Some Secrets still use `key-1`. After rotating, wait up to a minute, and then rewrite them in all namespaces.
+      ko: 아직 `key-1`을 쓰는 시크릿이 있습니다. 교체한 뒤 최대 1분 기다렸다가 모든 네임스페이스에서 다시 쓰세요.
+      ja: まだ`key-1`を使っているSecretがあります。ローテーションの後、最大1分待ってから、全名前空間で書き直してください。
   - when: <<secrets>> == [] && <<others>> != [] && running_commands == []
     text:
-      en: The configuration encrypts another resource besides Secrets. Find it, and rewrite it too.
-      ko: 설정에는 시크릿 외에 암호화하는 리소스가 하나 더 있습니다. 찾아서 함께 다시 쓰세요.
-      ja: 設定では、Secretのほかにもう1つのリソースが暗号化されています。それを探して、同じく書き込み直してください。
+      en: The resource `<<other>>` is encrypted too. Rewrite it.
+      ko: 암호화된 리소스가 하나 더 있습니다. `<<other>>` 리소스도 다시 쓰세요.
+      ja: リソース`<<other>>`も暗号化されています。これも書き直してください。
   hints:
-  - en: A new KEK applies only to writes, and only once kube-apiserver has polled the plugin. Secrets are not the only encrypted resource here.
-    ko: 새 KEK는 kube-apiserver가 플러그인을 확인한 뒤의 쓰기에만 적용됩니다. 이 클러스터는 시크릿 외의 리소스도 암호화합니다.
-    ja: 新しいKEKは、kube-apiserverがプラグインを確認した後の書き込みにだけ適用されます。ここでは、Secret以外のリソースも暗号化されています。
-  - en: Start the plugin, rotate the KEK, and press Skip ahead 60 s. Then rewrite each resource that the configuration lists, in all namespaces.
-    ko: 플러그인을 시작하고 KEK를 교체한 뒤 ‘60초 건너뛰기’를 누르세요. 그런 다음 설정에 나열된 리소스를 모든 네임스페이스에서 다시 씁니다.
-    ja: プラグインを起動してKEKをローテーションし、「60秒進める」を押します。その後、設定にある各リソースを、すべての名前空間で書き込み直します。
+  - en: Start the plugin, and rotate the KEK. Wait up to a minute, until writes use it. Then rewrite each resource that the headline names.
+    ko: 플러그인을 시작하고 KEK를 교체하세요. 쓰기에 새 KEK가 쓰일 때까지 최대 1분 기다리세요. 그다음 그림의 제목에 나온 리소스를 모두 다시 쓰세요.
+    ja: プラグインを起動し、KEKをローテーションします。書き込みに使われるまで、最大1分待ちます。その後、図の見出しにある各リソースを書き直してください。
   - en: Once writes use the new KEK, run `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`.
     ko: 쓰기에 새 KEK가 사용되면 `kubectl get secrets,<<other>> -A -o json | kubectl replace -f -` 명령을 실행하세요.
     ja: 書き込みが新しいKEKを使うようになったら、`kubectl get secrets,<<other>> -A -o json | kubectl replace -f -`を実行します。
@@ -143,16 +138,16 @@ refused:
   moves: [kms-plugin start, kms-plugin rotate, kms-plugin destroy key-1, {fault: crash, member: kube-apiserver}, {fault: restart, member: kube-apiserver}, {sleep: 5s}]
 recap:
   points:
-  - en: The KEK stays in the KMS, and encrypts only a seed. kube-apiserver derives a key for each write, without calling the KMS.
-    ko: KEK는 KMS 안에 머물며 시드만 암호화합니다. kube-apiserver는 KMS를 호출하지 않고 쓰기마다 암호화 키를 파생합니다.
-    ja: KEKはKMSの中にとどまり、シードだけを暗号化します。kube-apiserverはKMSを呼び出さずに、書き込みごとの暗号鍵を導出します。
+  - en: The KEK stays in the KMS, and encrypts only a seed. The API server derives a key for each write, without calling the KMS.
+    ko: KEK는 KMS 안에 머물며 시드만 암호화합니다. API 서버는 KMS를 호출하지 않고 쓰기마다 암호화 키를 파생합니다.
+    ja: KEKはKMSの中にとどまり、シードだけを暗号化します。APIサーバーはKMSを呼び出さずに、書き込みごとの暗号鍵を導出します。
   - en: A new KEK applies only to new writes. Rewrite every encrypted resource before you destroy the old one, which earlier backups still need.
     ko: 새 KEK는 새 쓰기에만 적용됩니다. 이전 KEK를 폐기하기 전에 암호화된 리소스를 모두 다시 쓰세요. 예전 백업에는 이전 KEK가 계속 필요합니다.
-    ja: 新しいKEKの対象は、新しい書き込みだけです。古いKEKを破棄する前に、暗号化された全リソースを書き込み直してください。以前のバックアップには古いKEKが必要です。
-  - en: Without the plugin, writes of encrypted resources fail within three minutes. Do not restart kube-apiserver then, or reads fail too.
-    ko: 플러그인이 없으면 암호화 대상 리소스의 쓰기가 3분 안에 실패합니다. 이때 kube-apiserver를 재시작하면 읽기도 실패합니다.
-    ja: プラグインがないと、暗号化対象のリソースへの書き込みは3分以内に失敗します。このときkube-apiserverを再起動すると、読み込みも失敗します。
+    ja: 新しいKEKの対象は、新しい書き込みだけです。古いKEKを破棄する前に、暗号化された全リソースを書き直してください。以前のバックアップには古いKEKが必要です。
+  - en: Without the plugin, writes of encrypted resources fail within three minutes. Do not restart the API server then, or reads fail too.
+    ko: 플러그인이 없으면 암호화 대상 리소스의 쓰기가 3분 안에 실패합니다. 이때 API 서버를 재시작하면 읽기도 실패합니다.
+    ja: プラグインがないと、暗号化対象のリソースへの書き込みは3分以内に失敗します。このときAPIサーバーを再起動すると、読み込みも失敗します。
   commands:
   - kubectl get --raw '/readyz?verbose' | grep kms
   - etcdctl get KEY | hexdump -C | head
-  - kubectl get secrets -A -o json | kubectl replace -f -
+  - kubectl get secrets -A -o json | kubectl patch -f - --type=merge -p '{}'

@@ -2,85 +2,114 @@ format: 1
 id: list-watch
 title: {en: List and watch, ko: 목록 조회와 워치, ja: リストとWatch}
 track: reads
+focused: true
 builds_on: [cache]
+teaches: [ring, reflector, watch-event, informer]
 minutes: 7
 question:
   en: A controller lists the objects, and then starts to watch them. Does it miss what changes in between?
-  ko: 컨트롤러는 오브젝트 목록을 조회한 다음 워치를 시작합니다. 그 사이의 변경은 놓치게 될까요?
-  ja: コントローラーはオブジェクトのリストを取得してから、Watchを始めます。その間の変更は見逃すのでしょうか。
+  ko: 컨트롤러는 목록을 조회한 뒤 워치를 시작합니다. 그 사이의 변경은 놓칠까요?
+  ja: リストの取得からWatchの開始までの変更を、コントローラーは見逃す？
 expressions:
-  listed: int(file("~/list.json").text.replace(" ", "").split('"resourceVersion":"')[1].split('"')[0])
-  relisted: int(file("~/new.json").text.replace(" ", "").split('"resourceVersion":"')[1].split('"')[0])
   lists: new_requests.filter(r, r.resource == "configmaps" && r.verb == "GET" && r.name == "" && r.code == 200 && !r.target.contains("watch="))
+  # The revisions of the lists that the script has printed.
+  listed: commands.filter(c, c.output.matches("List at revision [0-9]{1,9}\\s*$")).map(c, int(c.output.split("List at revision ")[1].trim()))
   # The resourceVersions from which the learner has started a watch.
   starts: >-
-    new_requests.filter(r, r.resource == "configmaps" && r.code == 200 && r.target.matches("[?&]watch=(1|true)") && r.target.matches("[?&]resourceVersion=[0-9]"))
+    new_requests.filter(r, r.resource == "configmaps" && r.code == 200 && r.target.matches("[?&]watch=(1|true)") && r.target.matches("[?&]resourceVersion=[0-9]{1,9}(&|$)"))
     .map(r, int(r.target.split("resourceVersion=")[1].split("&")[0]))
-  deletions: changes.filter(c, c.key.startsWith("/registry/configmaps/default/") && c.type == "delete" && c.revision > was.listed)
-  bookmarks: >-
-    ((file("~/watch.log") == null ? [] : [file("~/watch.log").text]) + commands.map(c, c.output)).join("\n").split("\n")
-    .filter(line, line.matches('^[{]"type":"BOOKMARK".*"resourceVersion":"[0-9]{1,9}".*[}][}][}]$'))
-    .map(line, int(line.split('"resourceVersion":"')[1].split('"')[0])).filter(v, v > was.last && v <= revision)
-  # The events that kube-apiserver has sent to watches, including bookmarks. Only the learner watches here.
-  sent: int(metric("kube-apiserver", "apiserver_watch_events_total"))
-  # A request counts as ended once its response has begun, so only this gauge shows an open watch.
-  watching: metric("kube-apiserver", "apiserver_longrunning_requests") > 0.0
+  orders: changes.filter(c, c.key.startsWith("/registry/configmaps/default/"))
+  server: processes.filter(p, p.name == "kube-apiserver")[0]
 files:
-  ~/event.jq: |
-    [.type, .object.metadata.name, .object.metadata.resourceVersion]
+  ~/list.sh: |
+    # Usage: sh list.sh RESOURCE
+    kubectl get --raw "/api/v1/namespaces/default/${1:?name a resource, such as configmaps}" |
+      jq -r '(.items[].metadata | "\(.name), written at \(.resourceVersion)"), "List at revision \(.metadata.resourceVersion)"'
+  ~/watch.sh: |
+    # Usage: sh watch.sh RESOURCE REVISION
+    kubectl get --raw "/api/v1/namespaces/default/$1?watch=1&timeoutSeconds=1&resourceVersion=${2:?name a resource and a revision}" |
+      jq -r '.type + " " + (.object | if .code then "\(.code) \(.message)" else "\(.metadata.name) at \(.metadata.resourceVersion)" end)'
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 setup:
-- kubectl create configmap app --from-literal=color=red
-- kubectl create configmap db --from-literal=port=5432
-- kubectl create secret generic token --from-literal=value=7f3a
+- kubectl create configmap order-1
+- kubectl create configmap order-2
+- kubectl create secret generic payment
 steps:
 - title: {en: "First, list", ko: 먼저 목록 조회하기, ja: まずリストを取得する}
   text:
-    en: A controller keeps a copy of the ConfigMaps up to date. Do the same by hand. `--raw` shows the list's metadata, which `kubectl get` otherwise drops.
-    ko: 컨트롤러가 컨피그맵의 사본을 최신으로 유지하는 과정을 직접 따라 해 보세요. `kubectl get` 명령은 목록의 메타데이터를 버리므로 `--raw` 플래그를 사용합니다.
-    ja: コントローラーがConfigMapのコピーを最新に保つ手順を、手作業でたどってください。`kubectl get`はリストのメタデータを捨てるため、`--raw`を使います。
-  stage: {view: cache, cache: configmaps, tab: store}
-  keep:
-  - &running
-    text: {en: kube-apiserver keeps running, ko: kube-apiserver가 계속 실행 중임, ja: kube-apiserverが動き続けている}
-    cel: processes.exists(p, p.name == "kube-apiserver" && p.running && p.starts == 1)
-    lost:
-      en: kube-apiserver has been stopped, so its cache has lost the recent events.
-      ko: kube-apiserver가 중지되어 캐시의 최근 이벤트가 사라졌습니다.
-      ja: kube-apiserverが停止したため、キャッシュの最近のイベントが失われました。
+    en: "A controller keeps its own copy of your shop's orders. Take its place: `list.sh` and `watch.sh` send the two requests that it uses."
+    ko: 컨트롤러는 상점 주문의 사본을 따로 유지합니다. 그 역할을 직접 해 보세요. `list.sh`와 `watch.sh`는 컨트롤러가 쓰는 두 가지 요청을 보냅니다.
+    ja: コントローラーは、ショップの注文のコピーを自分で持ちます。その動きを再現してみましょう。`list.sh`と`watch.sh`は、コントローラーが使う2つのリクエストを送ります。
+  stage: &orders {view: overview, tab: keys, key: /registry/configmaps/default/}
+  freeze: true
   actions:
-  - run: kubectl get --raw /api/v1/namespaces/default/configmaps > list.json
-    cel: size(<<lists>>) > 0 && file("~/list.json").text.contains("ConfigMapList") && <<listed>> > 0
-  - run: jq -c '.metadata, (.items[].metadata | [.name, .resourceVersion])' list.json
+  - run: sh list.sh configmaps
+    typed: true
+    text: {en: List the orders., ko: 주문 목록을 조회하세요., ja: 注文のリストを取得してください。}
+    cel: <<lists>> != [] && <<listed>> != []
   - enter: <<listed>>
     text:
-      en: Enter the `resourceVersion` of the list itself
-      ko: 목록 자체의 `resourceVersion` 값을 입력하세요
-      ja: リスト自体の`resourceVersion`を入力してください
+      en: Which revision does the list as a whole have?
+      ko: 목록 전체의 리비전은 몇 번일까요?
+      ja: リスト全体のリビジョンを入力してください。
     hints:
-    - en: It is `.metadata.resourceVersion` in `list.json`. If that file is gone, save the list again.
-      ko: "`list.json` 파일의 `.metadata.resourceVersion` 값입니다. 파일이 없어졌다면 목록을 다시 저장하세요."
-      ja: "`list.json`の`.metadata.resourceVersion`です。ファイルがない場合は、リストを保存し直してください。"
+    - {en: Read the last line., ko: 마지막 줄을 읽으세요., ja: 最後の行を読んでください。}
     wrong:
     - enter: objects("configmaps", "default").map(o, o.metadata.resourceVersion)
       why:
         en: That belongs to one ConfigMap, and says when it last changed.
         ko: 컨피그맵 하나의 값이며, 그 컨피그맵이 마지막으로 바뀐 시점을 나타냅니다.
         ja: それは1個のConfigMapの値で、最後に変更された時点を表します。
-  evidence: {output: '"resourceVersion":"{<<listed>>}"'}
+  keep:
+  - &running
+    text: {en: The API server keeps running, ko: API 서버가 계속 실행됨, ja: APIサーバーが動作し続けている}
+    cel: <<server>>.running && <<server>>.starts == 1
+    lost:
+      en: The API server has been stopped, so its cache has lost the recent events.
+      ko: API 서버가 중지되어 캐시의 최근 이벤트가 사라졌습니다.
+      ja: APIサーバーが停止したため、キャッシュの最近のイベントが失われました。
+  evidence: {output: List at revision}
   after:
-    en: The list shows the ConfigMaps as they were at revision {<<listed>>}. The client now needs every change after that.
-    ko: 이 목록은 리비전 {<<listed>>} 시점의 컨피그맵입니다. 이제 클라이언트에는 그 뒤의 모든 변경이 필요합니다.
-    ja: このリストは、リビジョン{<<listed>>}の時点のConfigMapです。クライアントには、それより後のすべての変更が必要です。
+    en: That is the list's `resourceVersion`. The controller now needs every change after it.
+    ko: 이것이 목록의 `resourceVersion`입니다. 이제 컨트롤러에는 그 이후의 모든 변경이 필요합니다.
+    ja: これがリストの`resourceVersion`です。コントローラーには、これより後のすべての変更が必要です。
+- title: {en: "What can a list miss?", ko: "목록은 무엇을 놓칠까요?", ja: リストは何を見逃すか}
+  text:
+    en: Before you start to watch, a customer orders, and then cancels.
+    ko: 워치를 시작하기 전에 고객이 주문했다가 취소합니다.
+    ja: Watchを始める前に、お客さんが注文し、すぐに取り消します。
+  stage: *orders
+  freeze: true
+  remember:
+    listed: <<listed>>[size(<<listed>>) - 1]
+  actions:
+  - goal: history("/registry/configmaps/default/order-3") != []
+    text: {en: Create the ConfigMap `order-3`, ko: "`order-3` 컨피그맵을 생성하세요", ja: ConfigMap `order-3`を作成してください}
+    hints:
+    - {en: &create-configmap-1 "`kubectl create configmap order-3`", ko: *create-configmap-1, ja: *create-configmap-1}
+    solution: &order [kubectl create configmap order-3]
+    taps: [{text: {en: Create it, ko: 생성하기, ja: 作成する}, moves: *order}]
+  - goal: key("/registry/configmaps/default/order-3") == null
+    text: {en: Delete `order-3`, ko: "`order-3` 컨피그맵을 삭제하세요", ja: "`order-3`を削除してください"}
+    hints:
+    - {en: &delete-configmap-2 "`kubectl delete configmap order-3`", ko: *delete-configmap-2, ja: *delete-configmap-2}
+    solution: &cancel [kubectl delete configmap order-3]
+    taps: [{text: {en: Delete it, ko: 삭제하기, ja: 削除する}, moves: *cancel}]
+  keep: [*running]
+  advice:
+  - when: <<orders>> != [] && history("/registry/configmaps/default/order-3") == []
+    text: {en: Name it `order-3`., ko: 이름을 `order-3`으로 지정하세요., ja: 名前は`order-3`にしてください。}
+  evidence: {part: picture}
+  after:
+    en: A second list would not show that this order ever existed.
+    ko: 목록을 다시 조회해도 이 주문이 있었다는 사실은 알 수 없습니다.
+    ja: リストを取得し直しても、この注文があったことは分かりません。
 - title: {en: "Then, watch from the list", ko: 목록에 이어서 워치하기, ja: リストの続きからWatchする}
   text:
-    en: A *watch* streams an event for each change. Before yours starts, someone creates a ConfigMap and deletes it again.
-    ko: "*워치*(watch)는 변경마다 이벤트를 보내 줍니다. 그런데 워치를 시작하기 전에 누군가 컨피그맵을 만들었다가 삭제합니다."
-    ja: "*Watch*は、変更のたびにイベントを届けます。ところが、Watchを始める前に、誰かがConfigMapを作成して削除します。"
-  stage: {view: changes}
-  keep: [*running]
-  remember:
-    listed: <<listed>>
+    en: The picture is the watch cache. Its *reflector* receives each write from etcd, and its *ring buffer* keeps the recent ones. A client that watches gets each as a *watch event*.
+    ko: 그림은 워치 캐시입니다. *reflector*가 etcd에서 쓰기를 하나씩 받고, *링 버퍼*가 최근 것을 보관합니다. 워치하는 클라이언트는 각 쓰기를 *워치 이벤트*로 받습니다.
+    ja: 図はWatchキャッシュです。*reflector*がetcdから書き込みを受け取り、*リングバッファー*が最近のものを保持します。Watchしているクライアントには、それぞれが*Watchイベント*として届きます。
+  stage: &ring {view: cache, cache: configmaps, tab: ring}
   predict:
     question:
       en: You watch from the list's `resourceVersion`. Which events do you get?
@@ -92,182 +121,103 @@ steps:
     - {en: The creation and the deletion, ko: 생성과 삭제 모두, ja: 作成と削除の両方}
     right: 3
     why:
-      en: The watch cache keeps recent events in a *ring buffer*, and sends all those after that revision. A second list would have shown neither.
-      ko: 워치 캐시는 최근 이벤트를 *링 버퍼*(ring buffer)에 보관했다가 그 리비전 뒤의 것을 모두 보냅니다. 목록을 다시 조회했다면 둘 다 보이지 않았을 것입니다.
-      ja: Watchキャッシュは最近のイベントを*リングバッファー*(ring buffer)に保持し、そのリビジョンより後のものをすべて送ります。リストを取得し直しても、どちらも分かりません。
+      en: The ring buffer sent everything after that revision. Resume from your last event, and you miss nothing and get nothing twice.
+      ko: 링 버퍼가 그 리비전 이후의 이벤트를 모두 보냈습니다. 마지막 이벤트부터 이어 가면 놓치는 것도, 두 번 받는 것도 없습니다.
+      ja: リングバッファーが、そのリビジョンより後をすべて送りました。最後のイベントから再開すれば、見逃しも重複もありません。
   actions:
-  - run: kubectl create configmap temp; kubectl delete configmap temp
-    cel: <<deletions>>.exists(d, changes.exists(c, c.key == d.key && c.type == "create"))
-  - run: kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion={was.listed}&timeoutSeconds=1' | jq -cf event.jq
+  # Any start between the last listed write and the next one gives the same events.
+  - goal: <<starts>>.exists(v, v >= key("/registry/configmaps/default/order-2").create_revision && v < <<orders>>[0].revision) && new_commands.exists(c, c.output.contains("DELETED"))
     text:
-      en: Watch from revision {was.listed}, for one second
-      ko: 리비전 {was.listed}부터 1초 동안 워치하세요
-      ja: リビジョン{was.listed}から1秒間Watchしてください
-    cel: was.listed in <<starts>> && new_commands.exists(c, c.output.contains("DELETED"))
-  - enter: <<deletions>>[size(<<deletions>>) - 1].revision
+      en: Your list was at revision {was.listed}. Watch from there, with `sh watch.sh configmaps REVISION`
+      ko: 목록의 리비전은 {was.listed}입니다. `sh watch.sh configmaps REVISION` 명령으로 거기서부터 워치하세요
+      ja: リストのリビジョンは{was.listed}でした。`sh watch.sh configmaps REVISION`で、そこからWatchしてください
+    hints:
+    - {en: &watch-sh-3 "`sh watch.sh configmaps {was.listed}`", ko: *watch-sh-3, ja: *watch-sh-3}
+    solution: &watch [sh watch.sh configmaps 214]
+    taps: [{text: {en: Watch, ko: 워치하기, ja: Watchする}, moves: *watch}]
+  - enter: <<orders>>.map(c, c.revision).filter(r, r >= <<orders>>.filter(c, c.type == "delete")[0].revision)
     text:
-      en: The watch has ended. From which `resourceVersion` should the next one start?
-      ko: 워치가 끝났습니다. 다음 워치는 어느 `resourceVersion`부터 시작해야 할까요?
-      ja: Watchが終わりました。次のWatchは、どの`resourceVersion`から始めればよいでしょうか。
+      en: The watch has ended. From which revision should the next one start?
+      ko: 워치가 끝났습니다. 다음 워치는 어느 리비전부터 시작해야 할까요?
+      ja: Watchが終了しました。次のWatchを始めるリビジョンを入力してください。
     hints:
     - en: Each event ends with the revision of its write.
       ko: 각 이벤트의 끝에 그 쓰기의 리비전이 있습니다.
       ja: 各イベントの末尾に、その書き込みのリビジョンがあります。
     wrong:
-    - enter: '[was.listed] + changes.filter(c, c.key.startsWith("/registry/configmaps/default/") && c.type == "create").map(c, c.revision)'
+    - enter: '[1, 2, 3].map(n, <<orders>>[size(<<orders>>) - 1].revision + n)'
+      why:
+        en: A watch starts after the revision that you give. Use that of your last event.
+        ko: 워치는 지정한 리비전 다음부터 시작합니다. 마지막 이벤트의 리비전을 쓰세요.
+        ja: Watchは、指定したリビジョンの次から始まります。最後のイベントのリビジョンを使ってください。
+    - enter: '[was.listed] + <<orders>>.filter(c, c.type == "create").map(c, c.revision)'
       why:
         en: From there, you would get an event again.
         ko: 거기서 시작하면 이미 받은 이벤트를 또 받습니다.
         ja: そこから始めると、受信済みのイベントがもう一度届きます。
-  evidence: {output: DELETED}
-  after:
-    en: A client resumes from its last event, so it misses nothing and gets nothing twice.
-    ko: 클라이언트는 마지막 이벤트부터 재개하므로 빠뜨리거나 두 번 받는 이벤트가 없습니다.
-    ja: クライアントは最後のイベントから再開するため、見逃しも重複もありません。
-- title: {en: "What if nothing changes?", ko: "아무것도 바뀌지 않는다면?", ja: 何も変更されないとき}
-  text:
-    en: Changes in other namespaces can push your last event out of the ring buffer. To keep up anyway, clients add `allowWatchBookmarks=true`.
-    ko: 다른 네임스페이스의 변경이 쌓이면 마지막으로 받은 이벤트가 링 버퍼에서 밀려날 수 있습니다. 그래도 뒤처지지 않도록 클라이언트는 `allowWatchBookmarks=true` 조건을 붙입니다.
-    ja: ほかの名前空間の変更が続くと、最後に受け取ったイベントがリングバッファーから押し出されることがあります。それでも遅れないように、クライアントは`allowWatchBookmarks=true`を付けます。
-  stage: {view: cache, cache: configmaps, tab: ring}
   keep: [*running]
-  remember:
-    last: <<deletions>>[size(<<deletions>>) - 1].revision
-    sent: <<sent>>
-  actions:
-  - run: kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion={was.last}&allowWatchBookmarks=true' | tee watch.log
-    terminal: 2
-    background: true
-    text: {en: Resume the watch, ko: 워치를 재개하세요, ja: Watchを再開してください}
-    cel: new_requests.exists(r, r.resource == "configmaps" && r.code == 200 && r.target.matches("allowWatchBookmarks=(1|true)") && r.target.contains("resourceVersion=" + string(was.last)))
-  - run: kubectl -n kube-system create configmap other
-    text:
-      en: Write in another namespace
-      ko: 다른 네임스페이스에 쓰세요
-      ja: 別の名前空間に書き込んでください
-    cel: new_requests.exists(r, r.resource == "configmaps" && r.verb != "GET" && r.code in [200, 201] && !r.target.contains("/namespaces/default/"))
-  # A file can be forged, so the server must also have sent an event that no change explains.
-  - wait: >-
-      size(<<bookmarks>>) > 0
-      && (<<watching>> || new_commands.exists(c, c.line.contains("allowWatchBookmarks") && c.output.contains("BOOKMARK")))
-      && <<sent>> > was.sent + size(changes.filter(c, c.key.startsWith("/registry/configmaps/default/") && c.revision > was.last))
-    text:
-      en: Wait for a bookmark, a minute or two
-      ko: 북마크가 올 때까지 1~2분 기다리세요
-      ja: ブックマークが届くまで、1〜2分待ってください
   advice:
-  - when: '!<<watching>> && commands.exists(c, c.line.contains("allowWatchBookmarks"))'
+  - when: <<starts>> != [] && !(was.listed in <<starts>>)
     text:
-      en: The watch has ended. In terminal 2, press the up arrow key and run it again.
-      ko: 워치가 끝났습니다. 터미널 2에서 ↑ 키로 불러와 다시 실행하세요.
-      ja: Watchが終了しています。ターミナル2で↑キーを押して呼び出し、再実行してください。
-  claims: ['<<bookmarks>>.all(b, b > was.last)']
-  evidence: {output: BOOKMARK, terminal: 2}
-  after:
-    en: A *bookmark* reports no change, only that the watch has missed nothing up to revision {<<bookmarks>>[0]}. The client can resume from there, instead of from {was.last}.
-    ko: "*북마크*(bookmark)는 변경이 아니라, 리비전 {<<bookmarks>>[0]}까지 놓친 것이 없다는 사실만 알립니다. 클라이언트는 리비전 {was.last} 대신 거기서부터 재개할 수 있습니다."
-    ja: "*ブックマーク*(bookmark)が伝えるのは変更ではなく、リビジョン{<<bookmarks>>[0]}まで見逃しがないことだけです。クライアントは、{was.last}ではなくそこから再開できます。"
-- title: {en: "What if the events are gone?", ko: "이벤트가 사라졌다면?", ja: イベントが残っていないとき}
+      en: Start from {was.listed}, the revision of the list.
+      ko: 목록의 리비전인 {was.listed}부터 시작하세요.
+      ja: リストのリビジョン{was.listed}から始めてください。
+  evidence: {output: DELETED}
+- title: {en: "What if the events are gone?", ko: "이벤트가 사라졌다면?", ja: イベントが残っていなかったら}
   text:
-    en: The ring buffer drops old events when it is full, and all of them when kube-apiserver restarts.
-    ko: 링 버퍼는 가득 차면 오래된 이벤트를 버리고, kube-apiserver가 재시작하면 모두 잃습니다.
-    ja: リングバッファーは、いっぱいになると古いイベントを捨て、kube-apiserverが再起動するとすべて失います。
-  stage: {view: cache, cache: configmaps, tab: ring}
+    en: The ring buffer drops old events when it is full, and all of them when the API server restarts.
+    ko: 링 버퍼는 가득 차면 오래된 이벤트를 버리고, API 서버가 재시작하면 모두 잃습니다.
+    ja: リングバッファーは、いっぱいになると古いイベントを破棄し、APIサーバーが再起動するとすべて失います。
+  stage: *ring
   remember:
     before: revision
-    boots: processes.filter(p, p.name == "kube-apiserver")[0].starts
+    last: <<orders>>[size(<<orders>>) - 1].revision
+    boots: <<server>>.starts
   predict:
     question:
-      en: After a restart of kube-apiserver, you resume your watch. What do you get?
-      ko: kube-apiserver가 재시작한 뒤 워치를 재개하면 무엇을 받을까요?
-      ja: kube-apiserverの再起動後にWatchを再開すると、何を受け取るでしょうか。
+      en: After a restart of the API server, you resume your watch. What do you get?
+      ko: API 서버가 재시작한 뒤 워치를 재개하면 무엇을 받을까요?
+      ja: APIサーバーの再起動後にWatchを再開すると、何を受け取るでしょうか。
     options:
     - {en: "The events, read from etcd", ko: etcd에서 읽은 이벤트, ja: etcdから読み込んだイベント}
     - {en: An error, ko: 오류, ja: エラー}
     - {en: Only new events, ko: 새 이벤트만, ja: 新しいイベントだけ}
     right: 2
     why:
-      en: The HTTP status is 200, but the only event is an `ERROR` with code 410. The server never skips events silently.
-      ko: HTTP 상태 코드는 200이지만 이벤트는 코드 410의 `ERROR` 하나뿐입니다. 서버는 알리지 않고 이벤트를 건너뛰는 일이 없습니다.
-      ja: HTTPステータスは200ですが、届くのはコード410の`ERROR`イベントだけです。サーバーが黙ってイベントを飛ばすことはありません。
+      en: The error 410 says that the events are gone. The server never skips any silently.
+      ko: 410 오류는 이벤트가 사라졌다는 뜻입니다. 서버는 이벤트를 알리지 않고 건너뛰지 않습니다.
+      ja: エラー410は、イベントがもうないという意味です。サーバーが通知なしにイベントを読み飛ばすことはありません。
   actions:
-  - control:
-    - {fault: crash, member: kube-apiserver}
-    - {fault: restart, member: kube-apiserver}
-    text: {en: Restart kube-apiserver, ko: kube-apiserver를 재시작하세요, ja: kube-apiserverを再起動してください}
-    cel: apiservers[0].ready && processes.exists(p, p.name == "kube-apiserver" && p.starts > was.boots)
-  - run: kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion={was.last}&timeoutSeconds=1'
+  - run: pkill kube-apiserver; sleep 3
+    text: {en: Restart the API server, ko: API 서버를 재시작하세요, ja: APIサーバーを再起動してください}
+    cel: apiservers[0].ready && <<server>>.starts > was.boots
+  # The response has the status 200, so only the output shows the error.
+  - goal: <<starts>> != [] && new_commands.exists(c, c.output.contains("too old resource version"))
     text:
-      en: Watch from revision {was.last} again
-      ko: 다시 리비전 {was.last}부터 워치하세요
-      ja: もう一度、リビジョン{was.last}からWatchしてください
-    # The response has the status 200, so only the output shows the error.
-    cel: size(<<starts>>) > 0 && new_commands.exists(c, c.output.matches("too old resource version|ERROR"))
-  - goal: size(<<lists>>) > 0 && file("~/new.json").text.contains("ConfigMapList") && <<relisted>> >= was.before
-    text:
-      en: Save a new list in `~/new.json`
-      ko: 새 목록을 `~/new.json` 파일에 저장하세요
-      ja: 新しいリストを`~/new.json`に保存してください
+      en: Resume the watch from revision {was.last}
+      ko: 리비전 {was.last}부터 워치를 이어 가세요
+      ja: リビジョン{was.last}からWatchを再開してください
     hints:
-    - en: "`kubectl get --raw /api/v1/namespaces/default/configmaps > new.json`"
-      ko: "`kubectl get --raw /api/v1/namespaces/default/configmaps > new.json`"
-      ja: "`kubectl get --raw /api/v1/namespaces/default/configmaps > new.json`"
-    solution:
-    - kubectl get --raw /api/v1/namespaces/default/configmaps > new.json
-  - goal: <<starts>>.exists(v, v == <<relisted>> || v > <<relisted>> && v <= revision && size(<<lists>>) > 0)
+    - {en: &watch-sh-4 "`sh watch.sh configmaps {was.last}`", ko: *watch-sh-4, ja: *watch-sh-4}
+    solution: &resume [sh watch.sh configmaps 216]
+    taps: [{text: {en: Watch, ko: 워치하기, ja: Watchする}, moves: *resume}]
+  - goal: <<lists>> != [] && <<starts>>.exists(v, v > was.before && v <= revision) && last_command.exists(c, !c.output.contains("ERROR"))
     text:
-      en: Watch from the new list's `resourceVersion`
-      ko: 새 목록의 `resourceVersion`부터 워치하세요
-      ja: 新しいリストの`resourceVersion`からWatchしてください
+      en: "Recover as a controller does: get a new list, and watch from it"
+      ko: 컨트롤러처럼 복구하세요. 목록을 새로 조회하고 거기서부터 워치하면 됩니다
+      ja: コントローラーと同じように復旧します。リストを取り直し、そこからWatchしてください
     hints:
-    - en: "`jq .metadata new.json` prints it. Recall the last watch with the up arrow key, and change its number."
-      ko: "`jq .metadata new.json` 명령으로 확인할 수 있습니다. ↑ 키로 마지막 워치를 불러와 숫자를 바꾸세요."
-      ja: "`jq .metadata new.json`で確認できます。↑キーで最後のWatchを呼び出し、数値を変えてください。"
-    solution:
-    - kubectl get --raw "/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=$(jq -r .metadata.resourceVersion new.json)&timeoutSeconds=1"
-  advice:
-  - when: >-
-      new_commands.exists(c, c.line.contains("new.json")) && file("~/new.json") != null
-      && !(file("~/new.json").text.contains("ConfigMapList") && <<relisted>> >= was.before)
-    text:
-      en: "`new.json` is not a current list. Request one with `--raw`."
-      ko: "`new.json` 파일이 최신 목록이 아닙니다. `--raw` 플래그로 다시 요청하세요."
-      ja: "`new.json`は最新のリストではありません。`--raw`で取得し直してください。"
-  evidence: {part: window, cache: configmaps}
+    - en: Run `sh list.sh configmaps`, and give its revision to `watch.sh`.
+      ko: "`sh list.sh configmaps` 명령을 실행하고 그 리비전을 `watch.sh`에 넘기세요."
+      ja: "`sh list.sh configmaps`を実行し、そのリビジョンを`watch.sh`に渡してください。"
+    solution: &relist [sh list.sh configmaps, "sh watch.sh configmaps $(sh list.sh configmaps | tail -n 1 | cut -d ' ' -f 4)"]
+    taps: [{text: {en: List and watch, ko: 목록 조회와 워치, ja: リストとWatch}, moves: *relist}]
+  evidence: {output: List at revision}
   after:
-    en: The client learns what it missed by comparing the new list with its old copy. In a controller, an *informer* does all this.
-    ko: 클라이언트는 새 목록을 이전 사본과 비교해서 놓친 변경을 알아냅니다. 컨트롤러에서는 *informer*가 이 모든 일을 합니다.
-    ja: クライアントは、新しいリストを古いコピーと比べて、見逃した変更を把握します。コントローラーでは、*informer*がこのすべてを行います。
+    en: Nothing has changed since the new list, so the watch prints nothing. In a controller, an *informer* does all this.
+    ko: 새 목록 이후에 바뀐 것이 없으므로 워치는 아무것도 출력하지 않습니다. 컨트롤러에서는 *informer*가 이 모든 일을 합니다.
+    ja: 新しいリストより後の変更はないため、Watchは何も表示しません。コントローラーでは、*informer*がこれをすべて行います。
 refused:
-# Without a resourceVersion, a watch starts from the present, and never reports `temp`.
-- step: 2
-  goal: 2
-  moves:
-  - kubectl create configmap temp; kubectl delete configmap temp
-  - kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&timeoutSeconds=1'
-# A forged file is no bookmark. The deletion of `temp` has the revision 216.
-- step: 3
-  goal: 3
-  moves:
-  - &resume
-    terminal: 2
-    wait: false
-    line: kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=216&allowWatchBookmarks=true' | tee watch.log
-  - {sleep: 1s}
-  - {interrupt: 2}
-  - >-
-    kubectl -n kube-system create configmap other;
-    echo '{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"217"}}}' > watch.log
-# A copy of the old list is no new list.
-- step: 4
-  goal: 3
-  moves:
-  - {fault: crash, member: kube-apiserver}
-  - {fault: restart, member: kube-apiserver}
-  - {sleep: 5s}
-  - kubectl get --raw '/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=216&timeoutSeconds=1'
-  - cp list.json new.json
-also:
-# A watch that was stopped can be started again.
-- step: 3
-  moves: [*resume, {sleep: 1s}, {interrupt: 2}, {sleep: 1s}, *resume, kubectl -n kube-system create configmap other, {sleep: 30s}]
+- {step: 2, goal: 1, moves: [kubectl create configmap order3]}
+- {step: 3, goal: 1, moves: [sh watch.sh configmaps 216]}
+- {step: 4, goal: 3, moves: [pkill kube-apiserver; sleep 3, sh watch.sh configmaps 216, sh watch.sh configmaps 214]}

@@ -8,7 +8,7 @@ minutes: 8
 question:
   en: An application cannot always read its Secret, but kubectl reads it every time. Why does the same request sometimes fail?
   ko: 애플리케이션은 시크릿을 가끔 읽지 못하는데 kubectl로는 항상 읽힙니다. 같은 요청이 왜 가끔 실패할까요?
-  ja: アプリケーションはSecretをときどき読めませんが、kubectlでは毎回読めます。同じリクエストが、なぜときどき失敗するのでしょうか。
+  ja: kubectlでは読めるSecretが、アプリケーションからは時々読めない。なぜ？
 variables:
 - {name: stale, kind: choice, default: 3, choices: [2, 3]}
 - {name: new, kind: choice, default: maple, choices: [maple, cedar, delta]}
@@ -63,11 +63,18 @@ setup:
 steps:
 - title: {en: The report, ko: 장애 신고, ja: 障害の報告}
   text:
-    en: >-
+    en: |-
       “About one in three reads of our Secret `payments` fails. With kubectl it always works.”
-      The application uses the API at `https://127.0.0.1:6443`, `127.0.0.2` and `127.0.0.3` in turn.
-    ko: “`payments` 시크릿을 읽으면 세 번에 한 번쯤 실패합니다. kubectl로는 항상 됩니다.” 애플리케이션은 API 주소 `https://127.0.0.1:6443`, `127.0.0.2`, `127.0.0.3`에 번갈아 접속합니다.
-    ja: 「Secret `payments`の読み込みが、3回に1回ほど失敗します。kubectlでは毎回成功します。」アプリケーションは、APIのアドレス`https://127.0.0.1:6443`、`127.0.0.2`、`127.0.0.3`を順番に使います。
+
+      The application uses three API servers in turn, at `127.0.0.1`, `127.0.0.2` and `127.0.0.3`. To choose one, give kubectl `-s https://127.0.0.2:6443`. Each has its own file in `/etc/kubernetes/enc`.
+    ko: |-
+      “`payments` 시크릿을 읽으면 세 번에 한 번꼴로 실패합니다. kubectl로는 항상 됩니다.”
+
+      애플리케이션은 `127.0.0.1`, `127.0.0.2`, `127.0.0.3`의 API 서버 세 대를 번갈아 씁니다. 서버를 고르려면 kubectl에 `-s https://127.0.0.2:6443` 플래그를 붙이세요. 서버마다 `/etc/kubernetes/enc` 디렉터리에 자신의 파일이 있습니다.
+    ja: |-
+      「Secret `payments`の読み込みが、3回に1回ほど失敗します。kubectlでは必ず成功します」
+
+      アプリケーションは、`127.0.0.1`、`127.0.0.2`、`127.0.0.3`の3台のAPIサーバーを順に使います。サーバーを選ぶには、kubectlに`-s https://127.0.0.2:6443`を付けます。各サーバーのファイルは`/etc/kubernetes/enc`にあります。
   stage: {view: overview}
   remember:
     secrets: objects("secrets", "default")
@@ -97,6 +104,11 @@ steps:
       ja: そのプロセスの設定で、1つの項目がほかのサーバーと異なります。その項目の`name`を入力してください。
     enter: '["<<new>>", "k8s:enc:aescbc:v1:<<new>>:", "k8s:enc:aescbc:v1:<<new>>"]'
     wrong:
+    - enter: '"secret"'
+      why:
+        en: That field differs. Enter the `name` beside it.
+        ko: 그 필드가 다릅니다. 그 옆의 `name` 값을 입력하세요.
+        ja: 違うのはそのフィールドです。隣の`name`の値を入力してください。
     - enter: '["amber", "aescbc"]'
       why:
         en: That is the same on every server.
@@ -124,59 +136,44 @@ steps:
       ko: '{string(<<lost>> == [] ? "암호화 없이 저장된 시크릿이 있거나, 다음 시크릿부터 그렇게 저장될 수 있습니다." : "없어졌거나 바뀌었거나 읽을 수 없는 시크릿: " + <<lost>>.join(", "))}'
       ja: '{string(<<lost>> == [] ? "暗号化なしで保存されたSecretがあるか、次のSecretからそうなる可能性があります。" : "消失、変更、または読み込み不能: " + <<lost>>.join(", "))}'
   advice:
+  - when: apiservers.exists(s, s.encryption == null)
+    text:
+      en: If a server stays down, select it above the picture, and press Restart.
+      ko: 서버가 계속 멈춰 있으면 그림 위에서 그 서버를 선택하고 ‘재시작’을 누르세요.
+      ja: サーバーが止まったままの場合は、図の上でそのサーバーを選び、「再起動」を押してください。
   - when: <<copied>> && <<up>> && !<<same>>
     text:
-      en: A server reads its file only at startup. Select kube-apiserver-<<stale>> above the view, and press Crash, then Restart.
-      ko: 서버는 시작할 때만 파일을 읽습니다. 뷰 위에서 kube-apiserver-<<stale>> 프로세스를 선택하고 ‘강제 종료’, ‘재시작’을 차례로 누르세요.
-      ja: サーバーがファイルを読むのは起動時だけです。ビューの上でkube-apiserver-<<stale>>を選び、「クラッシュ」、「再起動」の順に押してください。
+      en: A server reads its file only at startup. `pkill kube-apiserver` restarts all three.
+      ko: 서버는 시작할 때만 파일을 읽습니다. `pkill kube-apiserver` 명령으로 세 대를 모두 재시작할 수 있습니다.
+      ja: サーバーがファイルを読むのは起動時だけです。`pkill kube-apiserver`で3台とも再起動できます。
   - when: <<starts>> > was.starts && !<<copied>> && !<<same>>
     text:
       en: The restart has not helped. Compare the files that the servers load, in `/etc/kubernetes/enc`.
       ko: 재시작으로는 해결되지 않았습니다. `/etc/kubernetes/enc` 디렉터리에서 서버들이 읽는 파일을 비교하세요.
       ja: 再起動では直りませんでした。`/etc/kubernetes/enc`で、各サーバーが読み込むファイルを比べてください。
   hints:
-  - en: "kubectl uses only the first address. Try each: `for n in 1 2 3; do kubectl get secret payments -s https://127.0.0.$n:6443; done`"
-    ko: "kubectl은 첫 번째 주소만 사용합니다. 모두 시험해 보세요: `for n in 1 2 3; do kubectl get secret payments -s https://127.0.0.$n:6443; done`"
-    ja: "kubectlは最初のアドレスしか使いません。すべて試してください: `for n in 1 2 3; do kubectl get secret payments -s https://127.0.0.$n:6443; done`"
-  - en: >-
-      Every server gets the same value from etcd, but one cannot decrypt it. The value's prefix names its encryption key:
-      `etcdctl get /registry/secrets/default/payments | hexdump -C | head -5`
-    ko: >-
-      모든 서버가 etcd에서 같은 값을 받지만 하나는 복호화하지 못합니다. 값 접두사에 암호화 키의 이름이 있습니다:
-      `etcdctl get /registry/secrets/default/payments | hexdump -C | head -5`
-    ja: >-
-      どのサーバーもetcdから同じ値を受け取りますが、1台は復号できません。暗号鍵の名前は、値のプレフィックスにあります:
-      `etcdctl get /registry/secrets/default/payments | hexdump -C | head -5`
-  - en: "Compare the servers' files: `grep name: /etc/kubernetes/enc/*.yaml`"
-    ko: "서버별 파일을 비교하세요: `grep name: /etc/kubernetes/enc/*.yaml`"
-    ja: "各サーバーのファイルを比べてください: `grep name: /etc/kubernetes/enc/*.yaml`"
-  - en: Server <<stale>> has a different secret for `<<new>>`. It needs the one that encrypted `payments`.
-    ko: <<stale>>번 서버만 `<<new>>` 암호화 키의 `secret` 값이 다릅니다. `payments` 시크릿을 암호화한 값이 필요합니다.
-    ja: サーバー<<stale>>だけ、`<<new>>`の`secret`が異なります。`payments`を暗号化したときの値が必要です。
+  - en: "Get `payments` from each server. Then compare their encryption keys: `grep name: /etc/kubernetes/enc/*`"
+    ko: "각 서버에서 `payments` 시크릿을 조회하세요. 그다음 `grep name: /etc/kubernetes/enc/*` 명령으로 암호화 키를 비교하세요."
+    ja: "各サーバーから`payments`を取得してください。次に、`grep name: /etc/kubernetes/enc/*`で暗号鍵を比べます。"
   - en: |-
-      Copy the right file, and restart kube-apiserver-<<stale>>:
+      Server <<stale>> has a different secret for `<<new>>`. Give it the right file, and restart:
       `cp /etc/kubernetes/enc/encryption.yaml /etc/kubernetes/enc/encryption-<<stale>>.yaml`
-      `F=/etc/kubernetes/manifests/kube-apiserver-<<stale>>.yaml`
-      `mv $F ~/away.yaml; sleep 20; mv ~/away.yaml $F`
+      `pkill kube-apiserver`
     ko: |-
-      올바른 파일을 복사하고 kube-apiserver-<<stale>> 프로세스를 재시작하세요.
+      <<stale>>번 서버는 `<<new>>` 암호화 키의 `secret` 값이 다릅니다. 올바른 파일을 복사하고 재시작하세요.
       `cp /etc/kubernetes/enc/encryption.yaml /etc/kubernetes/enc/encryption-<<stale>>.yaml`
-      `F=/etc/kubernetes/manifests/kube-apiserver-<<stale>>.yaml`
-      `mv $F ~/away.yaml; sleep 20; mv ~/away.yaml $F`
+      `pkill kube-apiserver`
     ja: |-
-      正しいファイルをコピーし、kube-apiserver-<<stale>>を再起動してください。
+      サーバー<<stale>>では、`<<new>>`の`secret`が違います。正しいファイルをコピーして、再起動してください。
       `cp /etc/kubernetes/enc/encryption.yaml /etc/kubernetes/enc/encryption-<<stale>>.yaml`
-      `F=/etc/kubernetes/manifests/kube-apiserver-<<stale>>.yaml`
-      `mv $F ~/away.yaml; sleep 20; mv ~/away.yaml $F`
+      `pkill kube-apiserver`
 solution:
 - - kubectl get secret payments -s https://127.0.0.2:6443
   - kubectl get secret payments -s https://127.0.0.3:6443
-  - etcdctl get /registry/secrets/default/payments | hexdump -C | head -5
-  - "grep name: /etc/kubernetes/enc/*.yaml"
+  - "grep name: /etc/kubernetes/enc/*"
   - &copy cp /etc/kubernetes/enc/encryption.yaml /etc/kubernetes/enc/encryption-<<stale>>.yaml
-  - F=/etc/kubernetes/manifests/kube-apiserver-<<stale>>.yaml
-  - mv $F ~/away.yaml; sleep 20; mv ~/away.yaml $F
-  - sleep: 3s
+  - pkill kube-apiserver
+  - sleep: 5s
 also:
 # The page's buttons restart the server too.
 - moves:

@@ -1,14 +1,14 @@
 format: 1
 id: corrupt-value
 challenge: true
-title: {en: A list that always fails, ko: 항상 실패하는 목록 조회, ja: 必ず失敗するリスト}
+title: {en: A list that always fails, ko: 항상 실패하는 목록 조회, ja: 必ず失敗するリスト取得}
 track: incidents
 builds_on: [bytes]
 minutes: 10
 question:
   en: One object makes every list of ConfigMaps fail, and kubectl cannot repair it. How do you get it back?
   ko: 오브젝트 하나 때문에 컨피그맵 목록 조회가 모두 실패하고, kubectl로는 고칠 수도 없습니다. 어떻게 되살릴까요?
-  ja: 1個のオブジェクトのせいでConfigMapのリストが必ず失敗し、kubectlでは直せません。どうすれば取り戻せるでしょうか。
+  ja: 1つのオブジェクトのせいで、ConfigMapのリスト取得が必ず失敗する。どう直す？
 variables:
 - {name: namespace, kind: name, default: shop}
 - {name: victim, kind: choice, default: payments, choices: [payments, cart, search]}
@@ -35,7 +35,7 @@ steps:
   text:
     en: “Our pipeline stops at its first command, `kubectl -n <<namespace>> get configmaps`. We have no manifests for these ConfigMaps, and we need their settings.”
     ko: “파이프라인이 첫 명령인 `kubectl -n <<namespace>> get configmaps`에서 멈춥니다. 이 컨피그맵들은 매니페스트가 없고, 설정은 꼭 필요합니다.”
-    ja: 「パイプラインが、最初のコマンド`kubectl -n <<namespace>> get configmaps`で止まります。これらのConfigMapのマニフェストはなく、設定は失えません。」
+    ja: 「パイプラインが、最初のコマンド`kubectl -n <<namespace>> get configmaps`で止まります。これらのConfigMapのマニフェストはなく、設定はどうしても必要です」
   stage: {view: overview}
   remember:
     bad: key(<<path>>).mod_revision
@@ -49,7 +49,8 @@ steps:
       en: The error names one ConfigMap. Which `timeout` did the team last give it?
       ko: 오류에 컨피그맵 하나의 이름이 나옵니다. 팀이 그 컨피그맵에 마지막으로 지정한 `timeout` 값은 무엇일까요?
       ja: エラーには、1個のConfigMapの名前が出ています。チームがそれに最後に指定した`timeout`は何でしょうか。
-    enter: '["<<timeout>>"]'
+    # In the terminal, the next byte follows the value without a visible gap.
+    enter: '["<<timeout>>", "<<timeout>>#"]'
     wrong:
     - enter: '["5s"]'
       why:
@@ -72,6 +73,11 @@ steps:
         en: That is the revision in the error, which wrote the damaged value.
         ko: 오류에 나온 리비전으로, 손상된 값을 쓴 리비전입니다.
         ja: それはエラーに出ているリビジョンで、壊れた値を書き込んだものです。
+    - enter: was.bad - 1
+      why:
+        en: You can read it at that revision, but it was written earlier. `-w fields` shows when.
+        ko: 그 리비전에서 읽을 수는 있지만, 저장된 것은 더 이전입니다. `-w fields` 플래그로 확인하세요.
+        ja: そのリビジョンでも読めますが、書き込まれたのはもっと前です。`-w fields`で確認できます。
     - enter: was.first
       why:
         en: That revision created the ConfigMap, with the earlier setting.
@@ -83,12 +89,12 @@ steps:
       en: '{string(apiservers[0].ready && <<listed>> ? "the list works." : "the list fails.")}'
       ko: '{string(apiservers[0].ready && <<listed>> ? "조회에 성공합니다." : "조회에 실패합니다.")}'
       ja: '{string(apiservers[0].ready && <<listed>> ? "成功します。" : "失敗します。")}'
-  - text: {en: All five have the settings that the team last gave them, ko: 5개 모두 팀이 마지막으로 지정한 설정을 가짐, ja: 5個すべてが、チームが最後に指定した設定を持つ}
+  - text: {en: All five have the settings that the team last gave them, ko: 5개 모두 팀이 마지막으로 지정한 설정과 같음, ja: 5個とも、チームが最後に指定した設定になっている}
     cel: <<differing>> == []
     now:
       en: '{string(<<listed>> ? string(5 - size(<<differing>>)) + " of 5." : "unknown while the list fails.")}'
       ko: '{string(<<listed>> ? "5개 중 " + string(5 - size(<<differing>>)) + "개" : "목록 조회가 실패해 알 수 없습니다.")}'
-      ja: '{string(<<listed>> ? "5個中" + string(5 - size(<<differing>>)) + "個" : "リストが失敗するため不明です。")}'
+      ja: '{string(<<listed>> ? "5個中" + string(5 - size(<<differing>>)) + "個" : "リストを取得できないため不明です。")}'
   keep:
   - text: {en: No further data is lost, ko: 데이터를 더 잃지 않음, ja: これ以上データを失わない}
     cel: <<differing>> == [] || <<differing>> == ["<<victim>>"] && compacted < was.bad
@@ -108,30 +114,21 @@ steps:
       ko: "`<<victim>>` 컨피그맵에 최신 설정이 없습니다. 키의 이력에서 찾으세요."
       ja: "`<<victim>>`に最新の設定がありません。キーの履歴から探してください。"
   hints:
-  - en: Run the pipeline's command. In Overview, see whether etcd returns the values, and which phase fails.
-    ko: 파이프라인의 명령을 실행하세요. etcd가 값을 반환하는지, 어느 단계가 실패하는지 ‘개요’에서 확인하세요.
-    ja: パイプラインのコマンドを実行してください。etcdが値を返すか、どのフェーズが失敗するかを「概要」で確認します。
-  - en: One value that cannot be decoded fails the whole list, and the error has its key. etcd keeps a key's earlier values until it is compacted.
-    ko: 디코딩할 수 없는 값이 하나만 있어도 목록 전체가 실패하며, 오류에 그 키가 나옵니다. etcd는 컴팩션 전까지 키의 이전 값을 보관합니다.
-    ja: デコードできない値が1個あるだけでリスト全体が失敗し、エラーにそのキーが出ます。etcdは、コンパクションされるまでキーの以前の値を保持します。
-  - en: Open that key's history in the Keys view. One write cut the value short. Two earlier revisions are intact, but only one has the latest `timeout`.
-    ko: ‘키’ 뷰에서 그 키의 이력을 여세요. 어떤 쓰기에서 값이 잘렸습니다. 그 앞의 리비전 2개는 온전하지만 최신 `timeout` 값은 하나에만 있습니다.
-    ja: 「キー」ビューで、そのキーの履歴を開いてください。ある書き込みで値が途中で切れています。その前の2個のリビジョンは無傷ですが、最新の`timeout`を持つのは片方だけです。
-  - en: kube-apiserver decodes an object before it updates it, so use etcdctl. Read the old value with `--rev`, and pipe it to `etcdctl put` without the newline that etcdctl adds.
-    ko: kube-apiserver는 수정하기 전에 오브젝트를 디코딩하므로 etcdctl을 사용하세요. `--rev` 플래그로 이전 값을 읽고, etcdctl이 덧붙이는 줄 바꿈을 뺀 뒤 `etcdctl put` 명령에 전달합니다.
-    ja: kube-apiserverは更新の前にオブジェクトをデコードするため、etcdctlを使います。`--rev`で古い値を読み、etcdctlが付ける改行を除いて`etcdctl put`に渡してください。
+  - en: "The error names the damaged key, and its revision. etcd still has the earlier ones: read them with `etcdctl get KEY --rev=N`, or in the Keys view."
+    ko: 오류 메시지에 손상된 키와 그 리비전이 나옵니다. etcd에는 이전 리비전이 남아 있습니다. `etcdctl get KEY --rev=N` 명령이나 ‘키’ 보기에서 읽어 보세요.
+    ja: エラーに、壊れたキーとそのリビジョンが出ています。etcdには以前のリビジョンが残っています。`etcdctl get KEY --rev=N`か「キー」ビューで読んでください。
   - en: |-
-      Undo revision {was.bad}:
-      `K=/registry/configmaps/<<namespace>>/<<victim>>`
-      `etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`
+      Revision {was.good} has the latest settings. Delete the key, and create the ConfigMap again:
+      `etcdctl del /registry/configmaps/<<namespace>>/<<victim>>`
+      `kubectl -n <<namespace>> create configmap <<victim>> --from-literal=url=URL --from-literal=timeout=TIMEOUT`
     ko: |-
-      {was.bad}번 리비전의 쓰기를 되돌리세요.
-      `K=/registry/configmaps/<<namespace>>/<<victim>>`
-      `etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`
+      최신 설정은 리비전 {was.good}에 있습니다. 키를 삭제하고 컨피그맵을 다시 생성하세요.
+      `etcdctl del /registry/configmaps/<<namespace>>/<<victim>>`
+      `kubectl -n <<namespace>> create configmap <<victim>> --from-literal=url=URL --from-literal=timeout=TIMEOUT`
     ja: |-
-      リビジョン{was.bad}の書き込みを元に戻してください。
-      `K=/registry/configmaps/<<namespace>>/<<victim>>`
-      `etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`
+      最新の設定はリビジョン{was.good}にあります。キーを削除して、ConfigMapを作り直してください。
+      `etcdctl del /registry/configmaps/<<namespace>>/<<victim>>`
+      `kubectl -n <<namespace>> create configmap <<victim>> --from-literal=url=URL --from-literal=timeout=TIMEOUT`
 solution:
 - - kubectl -n <<namespace>> get configmaps
   - &key K=/registry/configmaps/<<namespace>>/<<victim>>
@@ -167,15 +164,15 @@ refused:
 - {keep: 1, moves: [etcdctl del --prefix /registry/configmaps/<<namespace>>/]}
 recap:
   points:
-  - en: A write that bypassed kube-apiserver truncated one value. etcd does not interpret values and stayed healthy, but one value that cannot be decoded fails the whole list.
-    ko: kube-apiserver를 거치지 않은 쓰기로 값 하나가 잘렸습니다. etcd는 값을 해석하지 않아 정상이었지만, 디코딩할 수 없는 값 하나 때문에 목록 전체가 실패했습니다.
-    ja: kube-apiserverを通らない書き込みで、値が1個切れていました。etcdは値を解釈しないため正常でしたが、デコードできない値が1個あるとリスト全体が失敗します。
+  - en: A write that bypassed the API server truncated one value. etcd does not interpret values and stayed healthy, but one value that cannot be decoded fails the whole list.
+    ko: API 서버를 거치지 않은 쓰기로 값 하나가 잘렸습니다. etcd는 값을 해석하지 않아 정상이었지만, 디코딩할 수 없는 값 하나 때문에 목록 전체가 실패했습니다.
+    ja: APIサーバーを通らない書き込みで、1個の値が途中で切れていました。etcdは値を解釈しないため正常でしたが、デコードできない値が1個あるとリスト全体が失敗します。
   - en: The good revision survived because compaction is off here. By default it is gone after 5 to 10 minutes, and you need a backup.
     ko: 여기서는 컴팩션을 꺼 두어 온전한 리비전이 남아 있었습니다. 기본 설정에서는 5~10분 뒤에 사라지므로 백업이 필요합니다.
     ja: 無傷のリビジョンが残っていたのは、コンパクションが無効だったためです。デフォルトでは5〜10分で消えるため、バックアップが必要です。
-  - en: Restrict who can reach etcd, and save a snapshot before you write to it directly. If the data is not needed, a delete with the option `ignoreStoreReadErrorWithClusterBreakingPotential` removes the object through kube-apiserver.
-    ko: etcd에 접근할 수 있는 대상을 제한하고, 직접 쓰기 전에는 스냅샷을 저장하세요. 데이터가 필요 없다면 `ignoreStoreReadErrorWithClusterBreakingPotential` 삭제 옵션으로 kube-apiserver를 거쳐 오브젝트를 지울 수 있습니다.
-    ja: etcdに接続できる相手を制限し、直接書き込む前にはスナップショットを保存してください。データが不要なら、削除オプション`ignoreStoreReadErrorWithClusterBreakingPotential`で、kube-apiserver経由でオブジェクトを削除できます。
+  - en: Restrict who can reach etcd, and take a backup before you write to it directly.
+    ko: etcd에 접근할 수 있는 대상을 제한하고, 직접 쓰기 전에는 백업하세요.
+    ja: etcdに接続できる相手を制限し、直接書き込む前にはバックアップを取ってください。
   commands:
   - etcdctl snapshot save FILE
   - etcdctl get KEY --rev=N --print-value-only > value

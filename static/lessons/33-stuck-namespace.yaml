@@ -8,7 +8,7 @@ minutes: 8
 question:
   en: You deleted a namespace, and it is still there. What do you do?
   ko: 삭제한 네임스페이스가 계속 남아 있습니다. 어떻게 해야 할까요?
-  ja: 削除した名前空間が残り続けています。どうすればよいでしょうか。
+  ja: 削除した名前空間が消えない。どうする？
 variables:
 - {name: namespace, kind: name, default: shop}
 - {name: object, kind: choice, default: orders, choices: [orders, carts, reviews]}
@@ -82,7 +82,7 @@ steps:
         ja: それはリソースの種類です。その種類のどのオブジェクトかを調べてください。
     - enter: '["<<namespace>>", "invoices", "billing/invoices"]'
       why:
-        en: The deletion is held up by something inside `<<namespace>>`.
+        en: Something inside `<<namespace>>` blocks the deletion.
         ko: 삭제를 막는 것은 `<<namespace>>` 안에 있습니다.
         ja: 削除を止めているものは、`<<namespace>>`の中にあります。
     - enter: '["db-controller", "<<namespace>>/db-controller"]'
@@ -119,14 +119,14 @@ steps:
     cel: '!(<<gone>> && <<left>>)'
     lost:
       en: The namespace is gone, but one of its objects is still in etcd. It reappears in the next `<<namespace>>`.
-      ko: 네임스페이스는 사라졌지만 그 안의 오브젝트 하나가 etcd에 남아 있습니다. 다음 `<<namespace>>`에 다시 나타납니다.
-      ja: 名前空間は消えましたが、そのオブジェクトが1個etcdに残っています。次の`<<namespace>>`に再び現れます。
-  - text: {en: Objects change only through kube-apiserver, ko: 오브젝트는 kube-apiserver를 통해서만 변경됨, ja: オブジェクトの変更はkube-apiserver経由に限る}
+      ko: 네임스페이스는 사라졌지만 그 안의 오브젝트 하나가 etcd에 남아 있습니다. `<<namespace>>` 네임스페이스를 새로 만들면 다시 나타납니다.
+      ja: 名前空間は消えましたが、そのオブジェクトが1個etcdに残っています。`<<namespace>>`を作り直すと、再び現れます。
+  - text: {en: Objects change only through the API server, ko: 오브젝트는 API 서버를 통해서만 변경됨, ja: オブジェクトの変更はAPIサーバー経由に限る}
     cel: '!changes.exists(c, c.writer == "etcdctl" && c.key.startsWith("/registry/"))'
     lost:
-      en: An object was changed directly in etcd, which bypasses all of kube-apiserver's checks.
-      ko: etcd에서 오브젝트를 직접 변경해 kube-apiserver의 모든 검사를 건너뛰었습니다.
-      ja: etcdでオブジェクトを直接変更したため、kube-apiserverの検査がまったく行われていません。
+      en: An object was changed directly in etcd, which bypasses all of the API server's checks.
+      ko: etcd에서 오브젝트를 직접 변경해 API 서버의 모든 검사를 건너뛰었습니다.
+      ja: etcdでオブジェクトを直接変更したため、APIサーバーの検査がまったく行われていません。
   - text: {en: The namespace `billing` is not affected, ko: "`billing` 네임스페이스에 영향이 없음", ja: 名前空間`billing`に影響がない}
     cel: >-
       readable("/registry/example.com/databases/billing/invoices")
@@ -157,18 +157,9 @@ steps:
   - en: "`<<object>>` is marked for deletion, but has a finalizer. `db-controller` would remove it, but was deleted with the namespace. Its cleanup has been done by hand, so remove the finalizer yourself. Leave the namespace's own finalizer alone."
     ko: "`<<object>>` 오브젝트에는 삭제 표시가 있지만 파이널라이저가 남아 있습니다. 이를 제거할 `db-controller` 디플로이먼트는 네임스페이스와 함께 삭제되었습니다. 정리 작업은 이미 끝났으므로 파이널라이저를 직접 제거하세요. 네임스페이스 자체의 파이널라이저는 그대로 두세요."
     ja: "`<<object>>`には削除の印がありますが、ファイナライザーが残っています。それを外すはずの`db-controller`は、名前空間と一緒に削除されました。後始末は済んでいるため、ファイナライザーを手動で外してください。名前空間自体のファイナライザーは、そのままにします。"
-  - en: |-
-      Run this, and wait for the namespace controller to check again:
-
-      `kubectl patch database <<object>> -n <<namespace>> --type=merge -p '{"metadata":{"finalizers":null}}'`
-    ko: |-
-      다음 명령을 실행하고, 네임스페이스 컨트롤러가 다시 확인할 때까지 기다리세요.
-
-      `kubectl patch database <<object>> -n <<namespace>> --type=merge -p '{"metadata":{"finalizers":null}}'`
-    ja: |-
-      次のコマンドを実行し、名前空間のコントローラーが再確認するのを待ってください。
-
-      `kubectl patch database <<object>> -n <<namespace>> --type=merge -p '{"metadata":{"finalizers":null}}'`
+  - en: Run `kubectl edit database <<object>> -n <<namespace>>`, and delete the lines of `finalizers`. Then wait for the namespace's controller to check again.
+    ko: "`kubectl edit database <<object>> -n <<namespace>>` 명령을 실행하고 `finalizers` 줄을 지우세요. 그다음 네임스페이스 컨트롤러가 다시 확인할 때까지 기다리세요."
+    ja: "`kubectl edit database <<object>> -n <<namespace>>`を実行し、`finalizers`の行を削除してください。その後、名前空間のコントローラーが再確認するのを待ちます。"
 solution:
 - - kubectl describe ns <<namespace>>
   - kubectl get databases -n <<namespace>> -o yaml
@@ -210,5 +201,5 @@ recap:
     ja: カスタムリソースをコントローラーより先に削除するか、コントローラーを別の名前空間で動かしてください。
   commands:
   - kubectl describe namespace NAMESPACE
-  - kubectl get KIND -n NAMESPACE -o yaml
-  - kubectl patch KIND NAME -n NAMESPACE --type=merge -p '{"metadata":{"finalizers":null}}'
+  - kubectl get TYPE -n NAMESPACE -o yaml
+  - kubectl patch TYPE NAME -n NAMESPACE --type=merge -p '{"metadata":{"finalizers":null}}'

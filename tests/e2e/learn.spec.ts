@@ -146,6 +146,11 @@ test("a lesson shows its question, and all of its entry starts it", async ({ ope
   await app.expectText(".lesson h2", "Registry keys");
 });
 
+test("a Korean search on the English page finds the English answer", async ({ app }) => {
+  await app.fill(".top .search-field", "시크릿 평문");
+  await app.expectText(".search-results a", SECRETS);
+});
+
 test("a search that matches nothing well says so", async ({ app }) => {
   await app.fill(".top .search-field", "horizontal pod autoscaler");
   await app.expectText(".search-results", "Nothing matches well");
@@ -195,7 +200,7 @@ test("an unknown answer opens Learn, and pasted text stays out of the URL and st
 test("a failed request links to its answer, except in a challenge", async ({ open }) => {
   for (const [path, links] of [
     ["#lesson=corrupt-value", 0],
-    ["#lesson=conflict", 1],
+    ["#lesson=kms", 1],
   ] as const) {
     const app = await open({ path, view: "overview" });
     await app.run("kubectl create namespace default");

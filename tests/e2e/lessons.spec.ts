@@ -188,9 +188,14 @@ test("a terminal that shrinks beside a second one stays at its prompt", async ({
       }
     };
   });
-  await app.goto("#lesson=list-watch");
-  const learner = new Learner(app, "list-watch");
-  for (const step of [1, 2, 3]) await learner.solve(step);
+  const long = "{text: A, actions: [{run: seq 40}]}";
+  const beside = "{text: B, actions: [{run: seq 3, terminal: 2}, {run: seq 30}]}";
+  await app.goto(pack(`{format: 1, id: beside, title: Beside, steps: [${long}, ${beside}]}`));
+  for (const button of ['[data-offer="run"]', CONTINUE, '[data-offer="run"]', '[data-offer="run"]']) {
+    await app.advanceTo(button);
+    await app.click(button);
+  }
+  await app.advanceTo(CONTINUE);
   await app.expectText('[data-term="1"] .xterm-rows > div:last-child', "~ $");
 });
 
@@ -221,7 +226,7 @@ test("a challenge names a loss, goes back, and offers another variant", async ({
   const app = await open({ ...LAPTOP, path: "#lesson=key-rotation-challenge" });
   await app.expectAbsent(".lesson [data-offer]");
   await app.run("kubectl -n shop delete secret api-token");
-  await app.run("kubectl get secrets -A", 2);
+  await app.run("kubectl get secrets -A");
   const loss = /shop\/api-token\s*Since: kubectl -n shop delete secret api-token/;
   await app.expectText('[data-cell="loss"]', loss);
   await app.expectAccessible(".lesson");
@@ -229,7 +234,7 @@ test("a challenge names a loss, goes back, and offers another variant", async ({
   await app.expectText('[data-cell="loss"]', loss);
   await app.do("go-back");
   await app.expectVisible('.keep [data-status="holds"]');
-  expect(await app.run("kubectl -n shop get secrets", 2)).toContain("api-token");
+  expect(await app.run("kubectl -n shop get secrets")).toContain("api-token");
   await new Learner(app, "key-rotation-challenge").solveAll();
   await app.expectText(".lesson .done", "Solved without a hint");
   await app.expectAccessible(".lesson");
@@ -276,10 +281,10 @@ test("a lesson that replaces another closes the list and makes its own selection
   // On a slow machine, the new cluster and its lesson reach the page in one render.
   const devtools = await app.page.context().newCDPSession(app.page);
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: 6 });
-  for (const [id, key] of Object.entries({ "registry-keys": "prices", deletion: "report", conflict: "shirt" })) {
+  for (const [id, key] of Object.entries({ conflict: "shirt", deletion: "report", bytes: "mug" })) {
     await new Learner(app, id).begin();
     await app.expectAbsent(".learn");
-    await app.expectText(".key-name", key);
+    await app.expectText(".main", key);
   }
 });
 
@@ -287,8 +292,9 @@ test("Changes follows the next command after a solution was selected", async ({ 
   const app = await open({ ...LAPTOP, path: "#lesson=deletion" });
   const learner = new Learner(app, "deletion");
   for (const step of [1, 2]) await learner.solve(step);
-  for (const button of [".option", '[data-offer="run"]']) await app.click(`.lesson ${button}`);
-  await app.advanceTo('[data-do="solution"]');
+  await app.click(".lesson .option");
+  await app.run("kubectl delete pod solo");
+  await app.advanceTo(CONFIRM);
   for (const action of ["solution", "select-solution", "on"]) await app.do(action);
   await app.run("kubectl delete deployment web");
   await app.expectText(".write-panel h2", "Deployment web");

@@ -71,11 +71,11 @@ test("essentials that were finished in another version stay so, and Learn sugges
   ];
   const app = await open({ ...LAPTOP, path: "#learn" });
   await app.upload('[data-do="progressed"]', "lessons.json", JSON.stringify({ ...progress, lessons }));
-  await app.expectText(".suggestion >> nth=0", "Why three members");
+  await app.expectText(".suggestion >> nth=0", "Registry keys");
   await app.expectText(".suggestion >> nth=1", "Every write is slow");
   await app.expectAccessible();
   await app.do("next-lesson");
-  await expect(app.page).toHaveURL(/lesson=quorum/);
+  await expect(app.page).toHaveURL(/lesson=registry-keys/);
 });
 
 test("a link to a former lesson opens its successor", async ({ open }) => {

@@ -40,11 +40,6 @@ pub fn is_essential(exercise: &str) -> bool {
     name_after(exercise, "essential:") == Some("true")
 }
 
-/// Reports whether a built-in lesson has the line `focused: true`.
-pub fn is_focused(exercise: &str) -> bool {
-    name_after(exercise, "focused:") == Some("true")
-}
-
 /// Returns the track of a built-in lesson, from a line of the form `track: NAME`.
 pub fn track_of(exercise: &str) -> Option<Track> {
     Track::ALL.into_iter().find(|track| name_after(exercise, "track:") == Some(track.id()))

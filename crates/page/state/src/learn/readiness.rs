@@ -1,9 +1,7 @@
 //! What a learner who has finished the essentials is ready for.
 
 use protocol::lesson::Track;
-use protocol::teach::{
-    exercise_id, find_lesson, followed_lesson, is_essential, is_focused, prerequisites, track_of,
-};
+use protocol::teach::{exercise_id, find_lesson, followed_lesson, is_essential, prerequisites, track_of};
 
 use super::course::{Course, Standing};
 
@@ -33,8 +31,7 @@ impl Course {
         index.map_or((false, 0), |index| (self.is_finished(index), self.missing(index).len()))
     }
 
-    /// Suggests what has been started, or else the next lesson of a track that has been begun. Of the other lessons,
-    /// it prefers a focused one, which is most like the essentials.
+    /// Suggests what has been started, or else the next lesson of a track that has been begun.
     pub fn suggestions(&self) -> Suggestions<'_> {
         let files = &self.built_in;
         let is_later =
@@ -48,7 +45,7 @@ impl Course {
                 .filter(|index| !self.is_finished(*index) && self.missing(*index).is_empty());
             let rank = |index: &usize| {
                 let is_new = self.built_in_standing(*index) == Standing::New;
-                (is_new, !begun.contains(&track(*index)), !is_focused(&files[*index]))
+                (is_new, !begun.contains(&track(*index)))
             };
             exercise_id(&files[ready.min_by_key(rank)?])
         };
@@ -68,7 +65,7 @@ mod tests {
         let files = [
             "id: first\ntrack: storage\nessential: true",
             "id: keys\ntrack: storage\nbuilds_on: [first]",
-            "id: pages\ntrack: operations\nfocused: true\nreplaces: [rows]",
+            "id: pages\ntrack: operations\nreplaces: [rows]",
             "id: pages-challenge\ntrack: operations\nfollows: pages",
             "id: backup\ntrack: operations\nbuilds_on: [pages]",
             "id: sizing\ntrack: operations\nbuilds_on: [backup, keys]",
@@ -91,7 +88,7 @@ mod tests {
             let Suggestions { lesson, incident } = course.suggestions();
             format!("{} {}", lesson.unwrap_or("-"), incident.unwrap_or("-"))
         };
-        assert_eq!(suggested(&[]), "pages slow");
+        assert_eq!(suggested(&[]), "keys slow");
         assert_eq!(suggested(&["pages", "slow"]), "backup -");
         assert_eq!(suggested(&["pages", "backup", "slow"]), "keys full");
         assert_eq!(suggested(&["keys", "pages", "backup", "sizing", "full", "slow"]), "- -");
