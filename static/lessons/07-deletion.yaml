@@ -90,9 +90,9 @@ steps:
   actions:
   - goal: <<removal>> != []
     text:
-      en: Edit `report`, and delete the two lines of `finalizers`
-      ko: "`report` 컨피그맵을 편집해서 `finalizers` 두 줄을 지우세요"
-      ja: "`report`を編集して、`finalizers`の2行を削除してください"
+      en: "Edit `report`: scroll to `finalizers`, and delete its two lines"
+      ko: "`report` 컨피그맵을 편집하세요. `finalizers`까지 내려가서 그 두 줄을 지웁니다"
+      ja: "`report`を編集します。`finalizers`までスクロールし、その2行を削除してください"
     hints:
     - en: Run `kubectl edit configmap report`. Delete `finalizers:` and the line below it, and save.
       ko: "`kubectl edit configmap report` 명령을 실행하세요. `finalizers:` 줄과 그 아랫줄을 지우고 저장하세요."

@@ -88,9 +88,9 @@ steps:
   advice:
   - when: apiservers.exists(s, s.encryption == null)
     text:
-      en: If the API server stays down, its file has a mistake. Indent every key alike, check each `secret`, save, and run `systemctl restart kubelet`.
-      ko: API 서버가 시작되지 않으면 파일에 잘못이 있는 것입니다. 모든 암호화 키의 들여쓰기를 맞추고 `secret` 값을 확인해 저장한 뒤 `systemctl restart kubelet` 명령을 실행하세요.
-      ja: APIサーバーが起動しない場合は、ファイルに誤りがあります。すべての暗号鍵の字下げをそろえ、`secret`を確認して保存し、`systemctl restart kubelet`を実行してください。
+      en: Wait a few seconds. If the API server stays down, its file has a mistake. Indent every key alike, check each `secret`, save, and run `systemctl restart kubelet`.
+      ko: 몇 초 기다리세요. 그래도 API 서버가 시작되지 않으면 파일에 잘못이 있는 것입니다. 모든 암호화 키의 들여쓰기를 맞추고 `secret` 값을 확인해 저장한 뒤 `systemctl restart kubelet` 명령을 실행하세요.
+      ja: 数秒待ってください。それでもAPIサーバーが起動しない場合は、ファイルに誤りがあります。すべての暗号鍵の字下げをそろえ、`secret`を確認して保存し、`systemctl restart kubelet`を実行してください。
   - when: apiservers[0].ready && apiservers[0].encryption != file("/etc/kubernetes/enc/encryption.yaml").text
     text:
       en: The API server reads that file only at startup. Restart it with `pkill kube-apiserver`.

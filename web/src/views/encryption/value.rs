@@ -66,7 +66,7 @@ pub fn stored_value(props: &Props) -> Html {
                 <>
                     <div
                         class="disk-text"
-                        data-part={Part::Values.name()}
+                        data-part={(props.side == 0).then(|| Part::Values.name())}
                         role="group"
                         aria-label={t.s(msg::ENCRYPTION_VALUE_DISK)}
                     >
