@@ -60,11 +60,11 @@ impl Container {
 
     fn parse(text: &[u8], program: &str) -> Result<Container, String> {
         let pod = apimachinery::yaml::to_json(text).map_err(|e| e.converting())?;
-        let container = pod
-            .at("spec.containers[0]")
-            .ok_or("couldn't parse as pod(no containers): it has nothing to run")?;
+        let containers = pod.items_at("spec.containers");
+        let container =
+            containers.first().ok_or("couldn't parse as pod(no containers): it has nothing to run")?;
         // A flag that has lost its indentation becomes an item of this list.
-        if let Some(i) = pod.items_at("spec.containers").iter().position(|item| item.as_obj().is_none()) {
+        if let Some(i) = containers.iter().position(|item| item.as_obj().is_none()) {
             return Err(format!("couldn't parse as pod(spec.containers[{i}] is not an object)"));
         }
         let words = |key: &str| -> Result<Vec<String>, String> {
