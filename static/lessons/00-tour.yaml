@@ -29,6 +29,10 @@ steps:
     en: You run a small online shop. The file `shop.yaml` sets the color of its website.
     ko: 작은 온라인 상점을 운영한다고 해 봅시다. `shop.yaml` 파일은 상점 웹사이트의 색을 정합니다.
     ja: 小さなオンラインショップを運営しているとします。`shop.yaml`は、そのWebサイトの色を決めるファイルです。
+  caption:
+    en: A small shop keeps the color of its website in the file `shop.yaml`.
+    ko: 작은 상점이 웹사이트의 색상을 `shop.yaml` 파일에 적어 둡니다.
+    ja: 小さなショップが、ウェブサイトの色をファイル`shop.yaml`に書いています。
   stage: &versions
     {view: overview, tab: versions, key: /registry/configmaps/default/shop, field: data.color, open: ~/shop.yaml, line: 6}
   actions:
@@ -73,6 +77,10 @@ steps:
     en: Revisions come from one counter, which counts the writes of all programs.
     ko: 어느 프로그램이 쓰든 리비전은 카운터 하나로 차례로 매깁니다.
     ja: リビジョンは、どのプログラムの書き込みにも共通の通し番号です。
+  caption:
+    en: One counter numbers every write.
+    ko: 카운터 하나가 모든 쓰기에 번호를 매깁니다.
+    ja: 1つのカウンターが、すべての書き込みに番号を付けます。
   stage: *versions
   remember:
     color: <<color>>
@@ -111,6 +119,10 @@ steps:
       en: Find your earlier color in the picture. Which revision has it?
       ko: 그림에서 이전 색을 찾아보세요. 몇 번 리비전에 있나요?
       ja: 図の中から前の色を探してください。どのリビジョンにありますか。
+    caption:
+      en: Which revision has the earlier color?
+      ko: 이전 색상은 어느 리비전에 있을까요?
+      ja: 前の色は、どのリビジョンにあるでしょうか。
     hints:
     - en: The number is at the right of each card.
       ko: 번호는 각 카드의 오른쪽에 있습니다.
@@ -153,6 +165,10 @@ steps:
     en: etcd runs on three servers, its *members*, and each has a copy. One of them, the *leader*, puts all writes in order.
     ko: etcd는 *멤버*(member)라는 서버 3대에서 실행되고, 멤버마다 사본이 있습니다. 그중 하나인 *리더*(leader)가 모든 쓰기의 순서를 정합니다.
     ja: etcdは*メンバー*(member)と呼ばれる3台のサーバーで動き、それぞれがコピーを持ちます。そのうち1台の*リーダー*(leader)が、すべての書き込みの順序を決めます。
+  caption:
+    en: etcd runs on three *members*, each with a copy. The *leader* puts the writes in order.
+    ko: etcd는 각자 사본을 가진 *멤버* 세 대에서 실행됩니다. *리더*가 쓰기의 순서를 정합니다.
+    ja: etcdは、それぞれコピーを持つ3台の*メンバー*で動きます。*リーダー*が書き込みの順序を決めます。
   stage: {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color}
   remember:
     leader: leader
@@ -162,6 +178,7 @@ steps:
       en: Crash the leader, with its button in the picture
       ko: 그림에 있는 버튼으로 리더를 강제 종료하세요
       ja: 図のボタンで、リーダーをクラッシュさせてください
+    caption: {en: The leader crashes., ko: 리더가 비정상 종료됩니다., ja: リーダーがクラッシュします。}
     hints:
     - en: The word "leader" follows its name.
       ko: 이름 옆에 ‘리더’라고 적힌 멤버입니다.
@@ -173,6 +190,7 @@ steps:
       en: Is your color still there? Ask for it.
       ko: 색이 아직 남아 있을까요? 직접 조회해 보세요.
       ja: 色はまだ残っているでしょうか。取得して確かめてください。
+    caption: {en: "Is the color still there?", ko: "색상은 남아 있을까요?", ja: 色は残っているでしょうか。}
     cel: new_requests.exists(r, r.resource == "configmaps" && r.code == 200) && last_command.exists(c, c.output.contains("color"))
   keep: [*kept]
   advice:
@@ -199,6 +217,10 @@ steps:
     en: The shop needs a web server. A Deployment is an object that asks Kubernetes to run one.
     ko: 상점에는 웹 서버가 필요합니다. 디플로이먼트는 쿠버네티스에 프로그램 실행을 요청하는 오브젝트입니다.
     ja: ショップにはWebサーバーが必要です。Deploymentは、Kubernetesにプログラムの実行を依頼するオブジェクトです。
+  caption:
+    en: A Deployment asks Kubernetes to run the shop's web server.
+    ko: 디플로이먼트는 상점의 웹 서버를 실행하도록 쿠버네티스에 요청합니다.
+    ja: Deploymentは、ショップのウェブサーバーを動かすようKubernetesに依頼します。
   stage: {view: changes}
   predict:
     question:

@@ -31,6 +31,10 @@ steps:
     en: "`pod.yaml` describes a Pod, which runs your shop's checkout. The file has eight lines."
     ko: "`pod.yaml` 파일은 상점의 결제를 담당하는 파드를 정의합니다. 파일은 여덟 줄입니다."
     ja: "`pod.yaml`は、ショップのレジ機能を担うPodの定義です。ファイルは8行です。"
+  caption:
+    en: Eight lines describe the Pod for the shop's checkout.
+    ko: 여덟 줄짜리 파일이 상점의 결제용 파드를 정의합니다.
+    ja: 8行のファイルに、ショップの会計用のPodが書かれています。
   stage: {view: overview, tab: keys, key: /registry/pods/default/, field: status.phase, open: ~/pod.yaml}
   predict:
     question:
@@ -89,6 +93,10 @@ steps:
     en: Your file does not say whether a stopped checkout should restart. That is the field `restartPolicy`.
     ko: 결제 프로그램이 멈췄을 때 재시작할지는 `restartPolicy` 필드가 정합니다. 파일에는 이 필드가 없습니다.
     ja: レジが止まったときに再起動するかどうかは、`restartPolicy`で決まります。ファイルには、このフィールドがありません。
+  caption:
+    en: The file does not say whether a stopped Pod should restart.
+    ko: 파일에는 멈춘 파드를 재시작할지가 적혀 있지 않습니다.
+    ja: ファイルには、止まったPodを再起動するかどうかが書かれていません。
   stage: {view: overview, tab: keys, key: /registry/pods/default/}
   actions:
   - run: kubectl get pod checkout -o yaml | grep restart
@@ -100,6 +108,10 @@ steps:
     cel: new_requests.exists(r, r.resource == "pods" && r.code == 200) && last_command.exists(c, c.output.contains("restartPolicy"))
   - enter: <<pod>>.spec.restartPolicy
     text: {en: Which value was stored?, ko: 어떤 값이 저장되었나요?, ja: どの値が保存されていますか。}
+    caption:
+      en: Which `restartPolicy` was stored?
+      ko: 어떤 `restartPolicy` 값이 저장되었을까요?
+      ja: どの`restartPolicy`が保存されたでしょうか。
     hints:
     - en: It follows `restartPolicy:` in the terminal.
       ko: 터미널에서 `restartPolicy:` 뒤에 있습니다.
@@ -116,6 +128,10 @@ steps:
     en: Your first order arrives, and you record it as a ConfigMap. Names must be in lower case.
     ko: 첫 주문이 들어와서 컨피그맵으로 기록하려고 합니다. 이름에는 대문자를 쓸 수 없습니다.
     ja: 最初の注文が入ったため、ConfigMapとして記録します。名前に大文字は使えません。
+  caption:
+    en: An order is recorded as a ConfigMap. Names must be in lower case.
+    ko: 주문을 컨피그맵으로 기록합니다. 이름은 소문자여야 합니다.
+    ja: 注文をConfigMapとして記録します。名前は小文字でなければなりません。
   stage: {view: overview, tab: keys, key: /registry/configmaps/default/}
   predict:
     question:
@@ -149,6 +165,10 @@ steps:
     en: A label is a tag on an object. You add one without the file, and then apply the file again.
     ko: 레이블은 오브젝트에 붙이는 꼬리표입니다. 파일을 거치지 않고 레이블을 붙인 다음, 파일을 다시 적용해 봅니다.
     ja: ラベルは、オブジェクトに付ける目印です。ファイルを使わずにラベルを付けてから、ファイルをもう一度適用します。
+  caption:
+    en: We add a label without the file, and then apply the file again.
+    ko: 파일을 쓰지 않고 레이블을 붙인 뒤, 파일을 다시 적용합니다.
+    ja: ファイルを使わずにラベルを付け、その後でファイルをもう一度適用します。
   stage: {view: overview, tab: versions, key: /registry/pods/default/checkout, field: metadata.labels, open: ~/pod.yaml}
   remember:
     image: <<pod>>.spec.containers[0].image

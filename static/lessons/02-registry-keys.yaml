@@ -122,6 +122,10 @@ steps:
       en: Add one character, so that only `shop` is listed. In the terminal, ↑ brings back the command.
       ko: 한 글자를 더해서 `shop`의 키만 나열하세요. 터미널에서 ↑ 키를 누르면 이전 명령이 나옵니다.
       ja: 1文字足して、`shop`のキーだけを表示してください。ターミナルで↑を押すと、前のコマンドが出ます。
+    caption:
+      en: One more character lists only `shop`.
+      ko: 한 글자를 더하면 `shop`의 키만 나옵니다.
+      ja: 1文字足すと、`shop`のキーだけになります。
     hints:
     - {en: End the prefix with `/`., ko: 접두사 끝에 `/` 문자를 붙이세요., ja: プレフィックスの末尾に`/`を付けてください。}
     solution: &one [etcdctl get --keys-only --prefix /registry/configmaps/shop/]
@@ -209,6 +213,10 @@ steps:
       en: Select the write that marks the port as taken
       ko: 포트를 사용 중으로 기록한 쓰기를 선택하세요
       ja: ポートを使用中として記録した書き込みを選択してください
+    caption:
+      en: Which write marks the port as taken?
+      ko: 포트를 사용 중으로 표시하는 쓰기는 어느 것일까요?
+      ja: ポートを使用中にする書き込みはどれでしょうか。
     hints:
     - en: Each row is a key. It is neither the address nor the Service.
       ko: 행 하나가 키 하나입니다. 주소도 서비스도 아닌 행을 찾으세요.

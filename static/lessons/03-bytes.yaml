@@ -94,6 +94,7 @@ steps:
       en: Open the folded fields after `name`, and select the namespace
       ko: "`name` 뒤에 접혀 있는 필드를 펼치고 네임스페이스를 선택하세요"
       ja: "`name`の後ろの折りたたまれたフィールドを開き、名前空間を選んでください"
+    caption: {en: "Where is the namespace?", ko: "네임스페이스는 어디에 있을까요?", ja: 名前空間はどこにあるでしょうか。}
     hints:
     - {en: Press the row “7 more fields”., ko: ‘그 외 필드 7개’ 행을 누르세요., ja: 「ほかのフィールド7個」の行を押してください。}
     wrong:
@@ -139,6 +140,10 @@ steps:
       en: One of `namespace`, `resourceVersion` and `uid` is empty in etcd. Select its row.
       ko: "`namespace`, `resourceVersion`, `uid` 필드 중 하나는 etcd에서 비어 있습니다. 그 행을 선택하세요."
       ja: "`namespace`、`resourceVersion`、`uid`のうち1つは、etcdでは空です。その行を選択してください。"
+    caption:
+      en: "Which is empty in etcd: `namespace`, `resourceVersion` or `uid`?"
+      ko: "`namespace`, `resourceVersion`, `uid` 중 etcd에서 비어 있는 것은 무엇일까요?"
+      ja: "`namespace`、`resourceVersion`、`uid`のうち、etcdで空なのはどれでしょうか。"
     hints:
     - en: Open the folded fields in `metadata`.
       ko: "`metadata` 안의 접힌 필드를 펼치세요."
@@ -159,6 +164,10 @@ steps:
       en: kubectl printed the `resourceVersion` {was.revision}. Enter the name that etcd gives this number.
       ko: kubectl이 출력한 `resourceVersion` 값은 {was.revision}입니다. etcd에서 이 번호의 이름을 입력하세요.
       ja: kubectlが出力した`resourceVersion`は{was.revision}です。etcdでのこの番号の名前を入力してください。
+    caption:
+      en: kubectl printed {was.revision}. What does etcd call this number?
+      ko: kubectl이 출력한 값은 {was.revision}입니다. etcd는 이 숫자를 무엇이라고 부를까요?
+      ja: kubectlは{was.revision}と表示しました。etcdでは、この数値を何と呼ぶでしょうか。
     hints:
     - en: Find the line with {was.revision}. Its name is on the left.
       ko: 값이 {was.revision}인 줄을 찾으세요. 이름은 왼쪽에 있습니다.

@@ -36,6 +36,7 @@ steps:
     en: Your shop's prices are in the ConfigMap `prices`.
     ko: 상점의 가격은 `prices` 컨피그맵에 있습니다.
     ja: ショップの価格は、ConfigMap `prices`にあります。
+  caption: {en: The shop raises the price of a mug., ko: 상점이 머그잔 가격을 올립니다., ja: ショップがマグカップを値上げします。}
   stage: {view: overview, tab: versions, key: /registry/configmaps/default/prices, field: data.mug, open: ~/prices.yaml, line: 6}
   actions:
   - goal: <<mug>>.exists(price, price != "12")
@@ -69,6 +70,10 @@ steps:
       en: Find the newest revision in the picture. Which field of the output has the same number?
       ko: 그림에서 가장 최근 리비전을 찾으세요. 출력에서 같은 번호가 있는 필드의 이름은 무엇인가요?
       ja: 図で最新のリビジョンを探してください。出力の中で、同じ番号が入っているフィールドの名前は何ですか。
+    caption:
+      en: Which field has the number of the newest revision?
+      ko: 최신 리비전의 번호는 어느 필드에 있을까요?
+      ja: 最新のリビジョンの番号は、どのフィールドにあるでしょうか。
     hints:
     - {en: Enter the word before that number., ko: 그 번호 앞의 단어를 입력하세요., ja: その番号の前にある単語を入力してください。}
     wrong:
@@ -100,6 +105,10 @@ steps:
     en: A customer returns the mug of `order-1`. The picture can show etcd as it was at an earlier revision.
     ko: 손님이 `order-1` 주문의 머그컵을 반품합니다. 그림에서 이전 리비전의 etcd를 볼 수 있습니다.
     ja: "`order-1`のマグカップが返品されました。この図では、以前のリビジョンの時点のetcdを表示できます。"
+  caption:
+    en: A customer returns the mug of `order-1`.
+    ko: 고객이 `order-1` 주문의 머그잔을 반품합니다.
+    ja: 客が`order-1`のマグカップを返品します。
   stage: &history-picture {view: overview, tab: history, key: /registry/configmaps/default/, field: data}
   remember:
     order: key("/registry/configmaps/default/order-1").create_revision
@@ -109,6 +118,11 @@ steps:
       en: Choose the revision at which `order-1` was written. What did a mug cost then?
       ko: "`order-1` 주문이 저장된 리비전을 선택하세요. 그때 머그컵은 얼마였나요?"
       ja: "`order-1`が保存されたリビジョンを選んでください。その時点のマグカップの価格はいくらですか。"
+    reveal: {view: overview, tab: history, key: /registry/configmaps/default/, field: data, revision: was.order}
+    caption:
+      en: What did a mug cost when `order-1` was written?
+      ko: "`order-1` 주문이 저장될 때 머그잔은 얼마였을까요?"
+      ja: "`order-1`が書き込まれたとき、マグカップはいくらだったでしょうか。"
     hints:
     - en: Press {was.order} in the picture, and read the row `prices`.
       ko: 그림에서 {was.order} 버튼을 누르고 `prices` 행을 읽으세요.
@@ -138,6 +152,10 @@ steps:
     en: Someone deleted `order-2` by mistake, and kubectl cannot find it.
     ko: 누군가 실수로 `order-2` 주문을 삭제해서 kubectl로는 찾을 수 없습니다.
     ja: 誰かが誤って`order-2`を削除したため、kubectlでは見つかりません。
+  caption:
+    en: Someone deleted `order-2` by mistake.
+    ko: 누군가 실수로 `order-2` 주문을 삭제했습니다.
+    ja: 誰かが誤って`order-2`を削除しました。
   stage: *history-picture
   remember:
     gone: history("/registry/configmaps/default/order-2")[0].mod_revision
@@ -160,6 +178,11 @@ steps:
       en: Look for `order-2` in the picture. At which revision can you read it?
       ko: 그림에서 `order-2` 주문을 찾아보세요. 몇 번 리비전에서 읽을 수 있나요?
       ja: 図の中で`order-2`を探してください。どのリビジョンなら読めますか。
+    reveal: {view: overview, tab: history, key: /registry/configmaps/default/, field: data, revision: was.gone}
+    caption:
+      en: At which revision can `order-2` be read?
+      ko: "`order-2` 주문은 어느 리비전에서 읽을 수 있을까요?"
+      ja: "`order-2`は、どのリビジョンで読めるでしょうか。"
     hints:
     - {en: Go back to just before its deletion., ko: 삭제 직전으로 돌아가세요., ja: 削除の直前に戻ってください。}
     wrong:
@@ -171,6 +194,10 @@ steps:
       en: The program `etcdctl` reads etcd directly. Get the order with it.
       ko: "`etcdctl` 프로그램은 etcd를 직접 읽습니다. 이 프로그램으로 주문을 가져오세요."
       ja: "`etcdctl`は、etcdを直接読み込むプログラムです。これで注文を取得してください。"
+    caption:
+      en: "`etcdctl` reads etcd directly, at any revision."
+      ko: "`etcdctl`은 etcd를 어느 리비전에서든 직접 읽습니다."
+      ja: "`etcdctl`は、どのリビジョンでもetcdを直接読めます。"
     cel: new_etcd_requests.exists(r, r.revision > 0 && "/registry/configmaps/default/order-2" in r.keys)
   keep: [*stored, *history]
   advice:
@@ -192,6 +219,10 @@ steps:
     en: History takes space. A *compaction* discards the history before a revision that you choose.
     ko: 이력은 공간을 차지합니다. *컴팩션*(compaction)은 지정한 리비전보다 앞선 이력을 버립니다.
     ja: 履歴は容量を使います。*コンパクション*(compaction)は、指定したリビジョンより前の履歴を破棄します。
+  caption:
+    en: A *compaction* discards the history before a revision.
+    ko: "*컴팩션*은 어떤 리비전보다 앞선 이력을 버립니다."
+    ja: "*コンパクション*は、あるリビジョンより前の履歴を破棄します。"
   stage: *history-picture
   remember:
     order: key("/registry/configmaps/default/order-1").mod_revision

@@ -24,6 +24,10 @@ steps:
     en: Alice and Bob each saved the ConfigMap `shirt` to a file. Alice changed its color, and Bob its size. `kubectl replace -f FILE` sends a whole file.
     ko: Alice와 Bob이 각자 `shirt` 컨피그맵을 파일로 저장했습니다. Alice는 색상을, Bob은 크기를 바꿨습니다. `kubectl replace -f FILE` 명령은 파일 전체를 보냅니다.
     ja: AliceとBobが、それぞれConfigMap `shirt`をファイルに保存しました。Aliceは色を、Bobはサイズを変えました。`kubectl replace -f FILE`は、ファイル全体を送ります。
+  caption:
+    en: Alice and Bob each saved `shirt` to a file. Alice changed its color, and sends her file first.
+    ko: Alice와 Bob이 각자 `shirt` 컨피그맵을 파일로 저장했습니다. 색상을 바꾼 Alice가 먼저 보냅니다.
+    ja: AliceとBobが、それぞれ`shirt`をファイルに保存しました。色を変えたAliceが先に送ります。
   stage: {view: overview, tab: versions, key: /registry/configmaps/default/shirt, field: data, open: ~/alice.yaml}
   remember: {copied: <<stored>>.mod_revision, bob: file("~/bob.yaml").text}
   actions:
@@ -42,6 +46,7 @@ steps:
       en: Read `bob.yaml`. Which revision did Bob copy?
       ko: "`bob.yaml` 파일을 읽어 보세요. Bob이 복사한 리비전은 몇 번일까요?"
       ja: "`bob.yaml`を読んで、Bobがコピーしたリビジョンを入力してください。"
+    caption: {en: "Which revision did Bob copy?", ko: "Bob이 복사한 리비전은 몇 번일까요?", ja: Bobがコピーしたのは、どのリビジョンでしょうか。}
     wrong:
     - enter: <<stored>>.mod_revision
       why:
@@ -83,6 +88,7 @@ steps:
     en: Bob edited a different field than Alice did.
     ko: Bob이 고친 필드는 Alice가 고친 필드와 다릅니다.
     ja: Bobが編集したのは、Aliceとは別のフィールドです。
+  caption: {en: Bob changed only the size., ko: Bob은 크기만 바꿨습니다., ja: Bobが変えたのはサイズだけです。}
   stage: *copy
   predict:
     question:
@@ -114,6 +120,10 @@ steps:
     ja: 一致しなければ競合で、HTTPステータスは409です。etcdには何も書き込まれません。
 - title: {en: "What if Bob drops the number?", ko: "Bob이 번호를 지우면 어떻게 될까요?", ja: Bobが番号を消したら}
   text: {en: Bob just wants the error to go away., ko: Bob은 그저 오류를 없애고 싶을 뿐입니다., ja: Bobは、とにかくエラーを消したいと考えました。}
+  caption:
+    en: To get rid of the error, Bob deletes the `resourceVersion` line.
+    ko: Bob은 오류를 없애려고 `resourceVersion` 줄을 지웁니다.
+    ja: Bobは、エラーを消すために`resourceVersion`の行を削除します。
   stage: {view: overview, tab: versions, key: /registry/configmaps/default/shirt, field: data, open: ~/bob.yaml, line: 8}
   actions:
   - goal: <<shirt>>.size == "large" && <<shirt>>.color == "red"
@@ -132,6 +142,10 @@ steps:
       en: Which field changed, although Bob did not edit it?
       ko: Bob이 고치지 않았는데도 바뀐 필드는 무엇일까요?
       ja: Bobが編集していないのに変わったフィールドを入力してください。
+    caption:
+      en: Which field changed, although Bob did not edit it?
+      ko: Bob이 고치지 않았는데도 바뀐 필드는 무엇일까요?
+      ja: Bobが編集していないのに変わったのは、どのフィールドでしょうか。
     wrong:
     - enter: '["size", "data.size"]'
       why: {en: That is the change that Bob wanted., ko: Bob이 의도한 변경입니다., ja: それはBobが意図した変更です。}
@@ -172,6 +186,10 @@ steps:
     en: You are Alice now, and your file is outdated too. `kubectl edit configmap NAME` opens a fresh copy in the editor, and sends it when you save.
     ko: 이번에는 Alice의 입장입니다. Alice의 파일도 오래되었습니다. `kubectl edit configmap NAME` 명령은 최신 사본을 편집기에서 열고, 저장하면 서버로 보냅니다.
     ja: 今度はAliceの立場です。Aliceのファイルも古くなっています。`kubectl edit configmap NAME`は、最新のコピーをエディターで開き、保存すると送信します。
+  caption:
+    en: Alice makes her change again, on a fresh copy.
+    ko: Alice가 최신 사본에서 같은 변경을 다시 합니다.
+    ja: Aliceが、最新のコピーに同じ変更をもう一度加えます。
   stage: {view: overview, tab: versions, key: /registry/configmaps/default/shirt, field: data}
   actions:
   - goal: <<shirt>>.color == "blue" && <<shirt>>.size == "large"

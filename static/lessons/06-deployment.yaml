@@ -22,6 +22,10 @@ steps:
     en: "Your shop needs its web server again. The picture has a row for each object, and a mark for each write. A hollow mark is a *conflict*: a write that came too late, and was not stored."
     ko: 상점에 다시 웹 서버가 필요합니다. 그림에서 행은 오브젝트를, 기호는 쓰기를 나타냅니다. 속이 빈 기호는 다른 쓰기보다 늦어 저장되지 않은 쓰기, 즉 *충돌*입니다.
     ja: ショップには、再びWebサーバーが必要です。図の行はオブジェクトを、印は書き込みを表します。白抜きの印は*競合*で、別の書き込みに先を越されて保存されなかったものです。
+  caption:
+    en: The shop needs a web server. Each row will be an object, and each mark a write.
+    ko: 상점에 웹 서버가 필요합니다. 행 하나는 오브젝트, 표시 하나는 쓰기입니다.
+    ja: ショップにウェブサーバーが必要です。各行はオブジェクト、各印は書き込みを表します。
   stage: {view: changes}
   actions:
   - goal: <<pods>>.exists(p, p.status.phase == "Running")
@@ -41,6 +45,10 @@ steps:
       en: Select the write that created the Pod, and read who made it
       ko: 파드를 생성한 쓰기를 선택하고, 누가 썼는지 읽어 보세요
       ja: Podを作成した書き込みを選択し、誰が書いたかを見てください
+    caption:
+      en: Which write created the Pod, and who made it?
+      ko: 파드를 생성한 쓰기는 어느 것이고, 누가 썼을까요?
+      ja: Podを作成した書き込みはどれで、誰が書いたでしょうか。
     hints:
     - {en: It is the first mark in the Pod's row., ko: 파드 행의 첫 번째 기호입니다., ja: Podの行の最初の印です。}
     wrong:
@@ -74,6 +82,10 @@ steps:
     en: Controllers keep watching after their work is done.
     ko: 컨트롤러는 일을 마친 뒤에도 계속 지켜봅니다.
     ja: コントローラーは、処理を終えた後も変更を監視し続けます。
+  caption:
+    en: Controllers keep watching after their work is done.
+    ko: 컨트롤러는 일을 마친 뒤에도 계속 지켜봅니다.
+    ja: コントローラーは、仕事を終えた後も監視を続けます。
   stage: {view: changes}
   remember:
     names: <<pods>>.map(p, p.metadata.name)
@@ -105,6 +117,10 @@ steps:
     en: A sale begins, and you need more Pods. The *scheduler* is the program that chooses a node, or machine, for each new Pod.
     ko: 할인 행사가 시작되어 파드가 더 필요합니다. *스케줄러*(scheduler)는 새 파드를 실행할 머신, 즉 노드를 고르는 프로그램입니다.
     ja: セールが始まり、Podを増やすことになりました。*スケジューラー*(scheduler)は、新しいPodを動かすマシン(ノード)を選ぶプログラムです。
+  caption:
+    en: The *scheduler* chooses a node for each new Pod.
+    ko: "*스케줄러*는 새 파드마다 노드를 고릅니다."
+    ja: "*スケジューラー*は、新しいPodごとにノードを選びます。"
   stage: {view: changes}
   predict:
     question:
@@ -162,6 +178,10 @@ steps:
     en: Each node runs a *kubelet*, the program that starts its Pods and reports their status.
     ko: 노드마다 *kubelet*이라는 프로그램이 있어서, 그 노드의 파드를 시작하고 상태를 보고합니다.
     ja: 各ノードでは*kubelet*というプログラムが動き、そのノードのPodを起動して状態を報告します。
+  caption:
+    en: Each node runs a *kubelet*, which starts its Pods. The scheduler now resumes.
+    ko: 노드마다 파드를 시작하는 *kubelet*이 있습니다. 이제 스케줄러가 재개됩니다.
+    ja: 各ノードでは、Podを起動する*kubelet*が動いています。ここでスケジューラーが再開します。
   stage: {view: changes}
   remember:
     waiting: <<pending>>.map(p, "/registry/pods/default/" + p.metadata.name)
@@ -178,6 +198,10 @@ steps:
       en: Select the write that a kubelet was waiting for
       ko: kubelet이 기다리고 있던 쓰기를 선택하세요
       ja: kubeletが待っていた書き込みを選択してください
+    caption:
+      en: Which write was a kubelet waiting for?
+      ko: kubelet은 어느 쓰기를 기다리고 있었을까요?
+      ja: kubeletは、どの書き込みを待っていたでしょうか。
     hints:
     - en: In a Pod's row, it comes just before the kubelet's first write.
       ko: 파드의 행에서 kubelet의 첫 쓰기 바로 앞에 있습니다.

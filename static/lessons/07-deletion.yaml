@@ -86,6 +86,10 @@ steps:
     en: The controller would archive `report`, and then remove its finalizer. It is not running, so take its place. `kubectl edit configmap NAME` opens a stored object in the editor.
     ko: 원래는 컨트롤러가 `report` 컨피그맵을 보관한 뒤 파이널라이저를 제거합니다. 컨트롤러가 실행 중이 아니므로 직접 해 보세요. `kubectl edit configmap NAME` 명령은 저장된 오브젝트를 편집기에서 엽니다.
     ja: 本来は、コントローラーが`report`をアーカイブしてからファイナライザーを外します。今は動いていないため、代わりに行いましょう。`kubectl edit configmap NAME`は、保存されたオブジェクトをエディターで開きます。
+  caption:
+    en: A controller would archive `report`, and then remove its finalizer. We take its place.
+    ko: 원래는 컨트롤러가 `report` 컨피그맵을 보관한 뒤 파이널라이저를 제거합니다. 대신 해 봅니다.
+    ja: 本来はコントローラーが`report`をアーカイブし、ファイナライザーを外します。その代わりを務めます。
   stage: *report
   actions:
   - goal: <<removal>> != []
@@ -159,6 +163,10 @@ steps:
       en: Select the write that removed its key, and read who made it
       ko: 키를 제거한 쓰기를 선택하고 누가 썼는지 확인하세요
       ja: キーを削除した書き込みを選び、誰が書いたかを確認してください
+    caption:
+      en: Which write removed its key, and who made it?
+      ko: 키를 제거한 쓰기는 어느 것이고, 누가 썼을까요?
+      ja: キーを削除した書き込みはどれで、誰が書いたでしょうか。
     wrong:
     - find: {write: {key: /registry/pods/default/solo, verb: marked, writer: kubectl}}
       why:
@@ -216,6 +224,10 @@ steps:
       en: Select the write that began the Pod's grace period
       ko: 파드의 유예 기간을 시작한 쓰기를 선택하세요
       ja: Podの猶予期間を開始した書き込みを選択してください
+    caption:
+      en: Which write began the Pod's grace period?
+      ko: 파드의 유예 기간을 시작한 쓰기는 어느 것일까요?
+      ja: Podの猶予期間を始めた書き込みはどれでしょうか。
     wrong:
     - find:
       - {write: {key: /registry/deployments/default/web, verb: deleted}}

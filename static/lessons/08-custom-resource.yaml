@@ -53,6 +53,10 @@ steps:
       en: The definition's name must be its `plural`, a dot and its `group`. Fill that in, and press Apply
       ko: 정의의 이름은 `plural` 값, 점, `group` 값을 이은 것이어야 합니다. 이름을 채우고 ‘적용’을 누르세요
       ja: 定義の名前は、`plural`、ドット、`group`をつなげたものにします。名前を入力して「適用」を押してください
+    caption:
+      en: The definition's name is its plural, a dot and its group.
+      ko: 정의의 이름은 복수형, 점, 그룹을 이은 것입니다.
+      ja: 定義の名前は、複数形、ドット、グループをつなげたものです。
     hints:
     - en: Replace `PLURAL.GROUP` with `websites.example.com`.
       ko: "`PLURAL.GROUP` 부분을 `websites.example.com`으로 바꾸세요."
@@ -140,6 +144,10 @@ steps:
       en: The key has no version. Select the bytes that record it.
       ko: 키에는 버전이 없습니다. 버전이 기록된 바이트를 선택하세요.
       ja: キーにバージョンはありません。それを記録しているバイト列を選択してください。
+    caption:
+      en: The key has no version. Which bytes record it?
+      ko: 키에는 버전이 없습니다. 어느 바이트에 기록되어 있을까요?
+      ja: キーにはバージョンがありません。どのバイトに記録されているでしょうか。
     hints:
     - {en: Look for `v1` in the text., ko: 텍스트에서 `v1` 부분을 찾으세요., ja: テキストから`v1`を探してください。}
     wrong:

@@ -55,6 +55,10 @@ steps:
     en: The ConfigMap `shirt` is stored as protobuf, because of the flag `--storage-media-type`. The editor has the API server's manifest, with its flags. Saving it restarts the API server.
     ko: "`shirt` 컨피그맵은 `--storage-media-type` 플래그에 따라 protobuf로 저장되어 있습니다. 편집기에는 플래그가 적힌 API 서버의 매니페스트가 열려 있습니다. 저장하면 API 서버가 재시작됩니다."
     ja: ConfigMap `shirt`は、フラグ`--storage-media-type`に従ってprotobufで保存されています。エディターには、フラグが書かれたAPIサーバーのマニフェストが開いています。保存すると、APIサーバーが再起動します。
+  caption:
+    en: "`shirt` is stored as protobuf, because of the API server's flag `--storage-media-type`."
+    ko: "`shirt` 컨피그맵은 API 서버의 `--storage-media-type` 플래그에 따라 protobuf로 저장되어 있습니다."
+    ja: "`shirt`は、APIサーバーのフラグ`--storage-media-type`に従ってprotobufで保存されています。"
   stage: {view: bytes, tab: explained, key: /registry/configmaps/default/shirt, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 25}
   predict:
     question:
@@ -194,6 +198,10 @@ steps:
       en: Select the bytes that store the bear's color
       ko: 곰의 색이 저장된 바이트를 선택하세요
       ja: クマの色が保存されているバイト列を選択してください
+    caption:
+      en: Which bytes store the bear's color?
+      ko: 곰 인형의 색상은 어느 바이트에 있을까요?
+      ja: クマの色は、どのバイトにあるでしょうか。
     hints:
     - {en: Look for `brown` in the column Meaning., ko: ‘의미’ 열에서 `brown` 값을 찾으세요., ja: 「意味」の列で`brown`を探してください。}
     wrong:

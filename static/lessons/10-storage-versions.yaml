@@ -52,6 +52,10 @@ steps:
     en: Your shop's kind Toy has two API versions, `v1alpha1` and `v1`. The picture shows the `apiVersion` that etcd has for each Toy.
     ko: 상점의 Toy에는 `v1alpha1`, `v1` 두 API 버전이 있습니다. 그림은 etcd에 저장된 각 Toy의 `apiVersion` 값을 보여 줍니다.
     ja: ショップのToyには、`v1alpha1`と`v1`の2つのAPIバージョンがあります。図は、etcdにある各Toyの`apiVersion`を示します。
+  caption:
+    en: The kind Toy has two API versions, `v1alpha1` and `v1`.
+    ko: Toy에는 `v1alpha1`, `v1` 두 API 버전이 있습니다.
+    ja: Toyには、`v1alpha1`と`v1`の2つのAPIバージョンがあります。
   stage: {view: overview, tab: keys, key: /registry/example.com/toys/, field: apiVersion, open: ~/bear.yaml}
   predict:
     question:
@@ -92,6 +96,10 @@ steps:
     en: "No client uses `v1alpha1` any more, so you want to remove it. In the definition, exactly one version has `storage: true`."
     ko: "이제 `v1alpha1` 버전을 쓰는 클라이언트가 없으므로 제거하려고 합니다. 정의에서는 한 버전만 `storage: true`입니다."
     ja: "`v1alpha1`を使うクライアントはもうないため、このバージョンを削除します。定義では、1つのバージョンだけが`storage: true`です。"
+  caption:
+    en: "In the definition, exactly one version has `storage: true`."
+    ko: "정의에서는 한 버전만 `storage: true`입니다."
+    ja: "定義では、1つのバージョンだけが`storage: true`です。"
   stage: {view: overview, tab: keys, key: /registry/example.com/toys/, field: apiVersion, open: ~/toys.yaml, line: 11}
   predict:
     question:
@@ -147,6 +155,7 @@ steps:
     ja: |-
       すべてのToyを書き直す必要があります。名前の代わりに`-A`を使うと、全名前空間の全オブジェクトが対象になります。
       `kubectl get TYPE -A -o json | kubectl replace -f -`
+  caption: {en: Each Toy must be written again., ko: 모든 Toy를 다시 써야 합니다., ja: すべてのToyを書き直す必要があります。}
   stage: {view: overview, tab: keys, key: /registry/example.com/toys/, field: apiVersion}
   remember: {revision: revision}
   actions:
@@ -184,6 +193,10 @@ steps:
     en: Nothing needs `v1alpha1` now. But the API server does not examine the Toys. It trusts `storedVersions`, a list in the definition's status, which takes a special command to change.
     ko: 이제 `v1alpha1` 버전은 필요 없습니다. 하지만 API 서버는 Toy를 살펴보지 않고, 정의의 상태에 있는 `storedVersions` 목록만 보고 판단합니다. 이 목록은 별도의 명령으로 바꿔야 합니다.
     ja: "`v1alpha1`はもう不要です。ただし、APIサーバーはToyを調べず、定義のステータスにある`storedVersions`だけで判断します。これを変えるには、専用のコマンドが必要です。"
+  caption:
+    en: Nothing needs `v1alpha1` now, so we remove it from the definition.
+    ko: 이제 `v1alpha1` 버전은 필요 없으므로 정의에서 제거합니다.
+    ja: "`v1alpha1`はもう不要なので、定義から削除します。"
   stage: {view: overview, tab: keys, key: /registry/example.com/toys/, field: apiVersion, open: ~/toys.yaml, line: 10}
   remember: {revision: revision}
   actions:
@@ -201,6 +214,10 @@ steps:
       en: It is refused. Shorten that list
       ko: 거부되었습니다. 그 목록을 줄이세요
       ja: 拒否されました。`storedVersions`を直してください
+    caption:
+      en: The API server trusts only the list `storedVersions`, so that comes first.
+      ko: API 서버는 `storedVersions` 목록만 보고 판단하므로 그 목록부터 고칩니다.
+      ja: APIサーバーは`storedVersions`だけで判断するため、先にそれを直します。
     cel: <<definition>>.status.storedVersions == ["v1"]
   - goal: <<definition>>.spec.versions.all(v, v.name == "v1")
     text: {en: Apply the file again, ko: 파일을 다시 적용하세요, ja: ファイルをもう一度適用してください}

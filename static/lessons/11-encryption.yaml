@@ -22,6 +22,10 @@ steps:
     en: Your shop needs a token, a kind of password, to take payments. Keep it in a Secret.
     ko: 상점에서 결제를 받으려면 비밀번호 역할을 하는 토큰이 필요합니다. 이 토큰을 시크릿에 보관합시다.
     ja: ショップの決済には、パスワードの役割をするトークンが必要です。これをSecretに保管します。
+  caption:
+    en: The shop keeps the token for its payments in a Secret.
+    ko: 상점은 결제용 토큰을 시크릿에 보관합니다.
+    ja: ショップは、決済用のトークンをSecretに保管します。
   stage: &values {view: overview, tab: keys, key: /registry/secrets/default/, field: data}
   predict:
     question:
@@ -82,6 +86,10 @@ steps:
     en: With *encryption at rest*, the API server scrambles what it sends to etcd. Unscrambling takes its *encryption key*, which etcd does not have.
     ko: "*저장 데이터 암호화*(encryption at rest)를 켜면 API 서버가 값을 알아볼 수 없게 바꿔 etcd에 보냅니다. 되돌리려면 *암호화 키*(encryption key)가 필요한데, etcd에는 없습니다."
     ja: "*保存時の暗号化*(encryption at rest)では、APIサーバーが値を読めない形に変えてetcdへ送ります。元に戻すには*暗号鍵*(encryption key)が必要ですが、etcdは持っていません。"
+  caption:
+    en: With *encryption at rest*, the API server encrypts what it sends to etcd.
+    ko: "*저장 데이터 암호화*를 켜면 API 서버가 etcd로 보내는 데이터를 암호화합니다."
+    ja: "*保存時の暗号化*では、APIサーバーがetcdに送るデータを暗号化します。"
   stage: *values
   remember: &created
     created: key(<<payment>>).create_revision
@@ -156,6 +164,10 @@ steps:
     en: It must be written again. Any change will do, even a label.
     ko: 시크릿을 한 번 더 저장해야 합니다. 레이블 하나만 붙여도 됩니다.
     ja: もう一度書き込む必要があります。ラベルを1つ付けるだけでもかまいません。
+  caption:
+    en: It must be written again. Even a label will do.
+    ko: 다시 저장해야 합니다. 레이블만 붙여도 됩니다.
+    ja: 書き直す必要があります。ラベルを付けるだけでも十分です。
   stage: *values
   remember: *created
   predict:
@@ -203,6 +215,10 @@ steps:
     en: Play a thief who can read etcd, but has no encryption key.
     ko: 공격자의 입장이 되어 봅시다. etcd를 읽을 수는 있지만 암호화 키는 없습니다.
     ja: 攻撃者の立場で試しましょう。etcdの中身は読めますが、暗号鍵は持っていません。
+  caption:
+    en: An attacker can read etcd, but has no encryption key.
+    ko: 공격자는 etcd를 읽을 수 있지만 암호화 키는 없습니다.
+    ja: 攻撃者はetcdを読めますが、暗号鍵は持っていません。
   stage: {view: overview, tab: history, key: /registry/secrets/default/, field: data}
   remember: *created
   actions:
@@ -211,6 +227,11 @@ steps:
       en: At which revision could you read the token of `payment`?
       ko: 몇 번 리비전에서 `payment` 시크릿의 토큰을 읽을 수 있을까요?
       ja: どのリビジョンなら、`payment`のトークンを読めるでしょうか。
+    reveal: {view: overview, tab: history, key: /registry/secrets/default/, field: data, revision: '<<plain>>[0]'}
+    caption:
+      en: At which revision can the token be read?
+      ko: 토큰은 어느 리비전에서 읽을 수 있을까요?
+      ja: トークンは、どのリビジョンで読めるでしょうか。
     hints:
     - {en: Take the oldest., ko: 가장 오래된 리비전을 보세요., ja: いちばん古いものを見てください。}
     wrong:

@@ -51,6 +51,10 @@ steps:
       ショップの暗号鍵`key1`が漏れたかもしれません。これを新しくすることが*鍵ローテーション*です。
 
       エディターには、暗号化の方式である*プロバイダー*`aescbc`の暗号鍵が並んでいます。先頭の鍵で書き込み、読み込みにはすべての鍵を使います。
+  caption:
+    en: "The encryption key `key1` may have leaked. We add `key2` before it: the first key writes, and every key reads."
+    ko: 암호화 키 `key1`이 유출되었을지도 모릅니다. 그 앞에 `key2`를 추가합니다. 첫 번째 것으로 암호화하고, 복호화에는 모두 사용합니다.
+    ja: 暗号鍵`key1`が漏れたかもしれません。その前に`key2`を追加します。先頭の鍵で暗号化し、復号にはすべての鍵を使います。
   stage: {view: encryption, tab: values, key: /registry/secrets/default/payment, open: /etc/kubernetes/enc/encryption.yaml}
   remember: &secrets {revision: revision}
   actions:
@@ -125,6 +129,7 @@ steps:
     ja: |-
       すべて書き直す必要があります。次のパイプは、全名前空間(`-A`)にある同じ種類のオブジェクトを、変更せずに書き直します。
       `kubectl get TYPE -A -o json | kubectl replace -f -`
+  caption: {en: Each Secret must be written again., ko: 모든 시크릿을 다시 써야 합니다., ja: すべてのSecretを書き直す必要があります。}
   stage: {view: encryption, tab: values, key: /registry/secrets/default/payment}
   remember: *secrets
   actions:
@@ -148,6 +153,10 @@ steps:
     ja: "`key1`のプレフィックスを持つ現在の値は、もうありません。`replace`は後の`apply`に影響することがあるため、[実際のクラスターではより安全なパイプを使います](answer:rotate-encryption-key)。"
 - title: {en: "When can the old key go?", ko: "이전 암호화 키는 언제 지울까요?", ja: 古い暗号鍵はいつ削除できるか}
   text: {en: The API server still has `key1`., ko: API 서버에는 아직 `key1`이 있습니다., ja: APIサーバーには、まだ`key1`があります。}
+  caption:
+    en: The API server still has `key1`. We take it away.
+    ko: API 서버에는 아직 `key1`이 있습니다. 이제 제거합니다.
+    ja: APIサーバーには、まだ`key1`があります。これを外します。
   stage: {view: encryption, tab: values, key: /registry/secrets/default/payment, open: /etc/kubernetes/enc/encryption.yaml}
   remember:
     revision: revision

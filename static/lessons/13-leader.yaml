@@ -32,6 +32,10 @@ steps:
     en: The leader sends each write to the other members, its *followers*.
     ko: 리더는 모든 쓰기를 나머지 멤버인 *팔로워*(follower)에 보냅니다.
     ja: リーダーは、すべての書き込みを残りのメンバーである*フォロワー*(follower)に送ります。
+  caption:
+    en: The leader sends each write to its *followers*. One of them crashes, and then the color changes.
+    ko: 리더는 모든 쓰기를 *팔로워*에게 보냅니다. 팔로워 하나가 멈춘 뒤 색상을 바꿉니다.
+    ja: リーダーは、書き込みを*フォロワー*に送ります。1台がクラッシュした後で、色を変えます。
   stage: &editor {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color, open: ~/shop.yaml, line: 6}
   remember: {leader: leader}
   actions:
@@ -80,6 +84,10 @@ steps:
     en: Without a leader, a member becomes a *candidate* and asks for votes. Such an *election* normally takes a second or two, but here it is slowed down.
     ko: 리더가 없으면 멤버 하나가 *후보*(candidate)가 되어 투표를 요청합니다. 이런 *리더 선출*(election)은 보통 1~2초면 끝나지만, 여기서는 느리게 진행됩니다.
     ja: リーダーがいなくなると、メンバーが*候補*(candidate)になって投票を求めます。この*リーダー選出*(election)は通常1〜2秒で終わりますが、ここではゆっくり進みます。
+  caption:
+    en: Without a leader, a member becomes a *candidate* and asks for votes. This *election* is slowed down.
+    ko: 리더가 없으면 멤버가 *후보*가 되어 표를 요청합니다. 이 *리더 선출*은 느리게 보여 줍니다.
+    ja: リーダーがいないと、メンバーが*候補*になって票を求めます。この*リーダー選出*は、ゆっくり進めます。
   stage: {view: overview, tab: election, key: /registry/configmaps/default/shop, field: data.color}
   freeze: true
   remember:
@@ -134,6 +142,10 @@ steps:
     en: A customer is about to order. The picture now shows which members have the ConfigMap `order-1`.
     ko: 손님이 주문하려고 합니다. 이제 그림은 어느 멤버에 `order-1` 컨피그맵이 있는지 보여 줍니다.
     ja: お客さんが注文しようとしています。ここからの図は、どのメンバーにConfigMap `order-1`があるかを示します。
+  caption:
+    en: The last follower crashes, and then a customer orders.
+    ko: 마지막 팔로워가 멈춘 뒤 고객이 주문합니다.
+    ja: 最後のフォロワーがクラッシュし、その後で客が注文します。
   stage: &order {view: overview, tab: copies, key: /registry/configmaps/default/order-1, field: metadata.name}
   status: true
   freeze: true
@@ -170,6 +182,10 @@ steps:
     en: kubectl reported an error, and will not try again.
     ko: kubectl은 오류를 출력했고, 다시 시도하지 않습니다.
     ja: kubectlはエラーで終了し、自動では再試行しません。
+  caption:
+    en: kubectl reported an error, and will not try again.
+    ko: kubectl은 오류를 보고했고, 다시 시도하지 않습니다.
+    ja: kubectlはエラーを報告し、再試行はしません。
   stage: *order
   remember:
     alone: members.filter(m, m.role != "stopped")[0].name

@@ -20,6 +20,10 @@ steps:
     en: To make the shop safer, a colleague added a fourth member, m4. Its machine has now failed for good.
     ko: 상점을 더 안전하게 하려고 동료가 네 번째 멤버 m4를 추가했습니다. 그런데 그 머신이 완전히 고장 났습니다.
     ja: ショップをより安全にしようと、同僚が4台目のメンバーm4を追加しました。ところが、そのマシンが完全に故障しました。
+  caption:
+    en: A colleague added a fourth member, m4. Its machine has now failed for good.
+    ko: 동료가 네 번째 멤버 m4를 추가했습니다. 그 머신이 완전히 고장 났습니다.
+    ja: 同僚が4台目のメンバーm4を追加しました。そのマシンが完全に故障しました。
   stage: &members {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color}
   predict:
     question:
@@ -80,6 +84,10 @@ steps:
     en: etcd never removes a member by itself. You do that with `etcdctl member remove ID`. It is a write, so it needs a quorum.
     ko: etcd는 스스로 멤버를 제거하지 않습니다. `etcdctl member remove ID` 명령으로 직접 제거해야 합니다. 제거도 쓰기이므로 쿼럼이 필요합니다.
     ja: etcdが自動でメンバーを削除することはありません。`etcdctl member remove ID`で削除します。これも書き込みなので、クォーラムが必要です。
+  caption:
+    en: Removing a member is a write, so the quorum must return first.
+    ko: 멤버 제거도 쓰기이므로 먼저 쿼럼을 회복해야 합니다.
+    ja: メンバーの削除も書き込みなので、先にクォーラムを戻す必要があります。
   stage: *members
   remember: {id: 'members[3].id'}
   actions:
@@ -126,6 +134,10 @@ steps:
     en: Repeat the failure that stopped the shop. Two members will be running, as before.
     ko: 상점을 멈추게 했던 장애를 다시 일으켜 보세요. 아까처럼 멤버 2개만 남습니다.
     ja: ショップを止めた障害を、もう一度起こしてみましょう。先ほどと同じく、残るのは2台です。
+  caption:
+    en: "The same failure again: two members will be running."
+    ko: 같은 장애를 다시 일으킵니다. 멤버 두 대만 남습니다.
+    ja: 同じ障害をもう一度起こします。動いているメンバーは2台になります。
   stage: *members
   actions:
   - goal: size(<<down>>) == 1

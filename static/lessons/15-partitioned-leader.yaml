@@ -95,6 +95,7 @@ steps:
       en: Isolate the leader. Select a member to see what you can do to it
       ko: 리더를 격리하세요. 멤버를 선택하면 할 수 있는 동작이 나옵니다
       ja: リーダーを隔離してください。メンバーを選択すると、できる操作が表示されます
+    caption: {en: The leader is cut off from the others., ko: 리더가 다른 멤버와 끊어집니다., ja: リーダーがほかのメンバーから切り離されます。}
     hints:
     - {en: "Select m1 in the picture, and press Isolate", ko: 그림에서 m1 멤버를 선택하고 ‘격리’를 누르세요, ja: 図でm1を選択し、「隔離」を押してください}
     solution: [&isolate {fault: isolate, member: m1}]

@@ -65,6 +65,10 @@ steps:
       en: The picture now follows your read. Select its last phase in etcd
       ko: 이제 그림은 방금 한 읽기를 따라갑니다. etcd 안에서의 마지막 단계를 선택하세요
       ja: 図は、今の読み込みの流れです。etcdの中での最後のフェーズを選んでください
+    caption:
+      en: What is the read's last phase in etcd?
+      ko: 이 읽기가 etcd에서 거치는 마지막 단계는 무엇일까요?
+      ja: この読み込みの、etcdでの最後のフェーズはどれでしょうか。
     hints:
     - {en: It follows ReadIndex., ko: ReadIndex 다음입니다., ja: ReadIndexの次です。}
     wrong:

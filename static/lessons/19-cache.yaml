@@ -28,6 +28,10 @@ steps:
     en: Your shop stores its orders as ConfigMaps. The API server keeps a copy of them in memory, its *watch cache*.
     ko: 상점은 주문을 컨피그맵으로 저장합니다. API 서버는 그 사본을 메모리의 *워치 캐시*(watch cache)에 보관합니다.
     ja: ショップは、注文をConfigMapとして保存しています。APIサーバーは、そのコピーをメモリ上の*Watchキャッシュ*(watch cache)に保持します。
+  caption:
+    en: The API server keeps a copy of the shop's orders in memory, its *watch cache*.
+    ko: API 서버는 상점 주문의 사본을 메모리의 *워치 캐시*에 둡니다.
+    ja: APIサーバーは、ショップの注文のコピーをメモリ上の*Watchキャッシュ*に持ちます。
   stage: &cache {view: overview, tab: keys, key: /registry/configmaps/default/, cache: configmaps}
   actions:
   - goal: <<lists>>.exists(r, r.served_by == "cache" && !r.target.contains("resourceVersion="))
@@ -46,6 +50,10 @@ steps:
     en: etcd reports each write to the cache. A busy server can delay those updates. Here, you suspend them.
     ko: etcd는 쓰기가 있을 때마다 캐시에 알립니다. 서버의 부하가 높으면 이 갱신이 늦어질 수 있습니다. 여기서는 직접 멈춰 봅니다.
     ja: etcdは、書き込みのたびにキャッシュへ通知します。サーバーの負荷が高いと、この更新は遅れることがあります。ここでは手動で止めます。
+  caption:
+    en: A busy server can delay the cache's updates. Here they stop, and then a customer orders.
+    ko: 서버가 바쁘면 캐시 갱신이 늦어질 수 있습니다. 여기서는 갱신을 멈춘 뒤 고객이 주문합니다.
+    ja: サーバーが忙しいと、キャッシュの更新は遅れます。ここでは更新を止め、その後で客が注文します。
   stage: *cache
   actions:
   - control: {hold: reflector}
@@ -75,6 +83,10 @@ steps:
     en: The script `dashboard.sh` lists your orders. For speed, its request ends in `resourceVersion=0`, which means "do not check with etcd".
     ko: "`dashboard.sh` 스크립트는 주문 목록을 보여 줍니다. 속도를 위해 요청 끝에 `resourceVersion=0` 조건을 붙이는데, ‘etcd에 확인하지 않아도 된다’는 뜻입니다."
     ja: "`dashboard.sh`は、注文のリストを表示するスクリプトです。高速化のため、リクエストの末尾に`resourceVersion=0`を付けています。「etcdへの確認は不要」という意味です。"
+  caption:
+    en: A dashboard lists the orders with `resourceVersion=0`, which means "do not check with etcd".
+    ko: 대시보드는 ‘etcd에 확인하지 않음’을 뜻하는 `resourceVersion=0`으로 주문을 조회합니다.
+    ja: ダッシュボードは、「etcdに確認しない」という意味の`resourceVersion=0`で注文を取得します。
   stage: {view: overview, tab: keys, key: /registry/configmaps/default/, cache: configmaps, open: ~/dashboard.sh}
   predict:
     question: {en: What does it print?, ko: 무엇이 출력될까요?, ja: 何が出力されるでしょうか。}
@@ -104,6 +116,10 @@ steps:
     en: The cache is still behind. `kubectl get` sends the same request, but without `resourceVersion=0`.
     ko: 캐시는 아직 뒤처져 있습니다. `kubectl get` 명령은 같은 요청을 `resourceVersion=0` 조건 없이 보냅니다.
     ja: キャッシュはまだ遅れています。`kubectl get`は、同じリクエストを`resourceVersion=0`なしで送ります。
+  caption:
+    en: The cache is still behind. `kubectl get` sends no `resourceVersion=0`.
+    ko: 캐시는 아직 뒤처져 있습니다. `kubectl get` 명령은 `resourceVersion=0`을 보내지 않습니다.
+    ja: キャッシュはまだ遅れています。`kubectl get`は`resourceVersion=0`を送りません。
   stage: *cache
   predict:
     question: {en: What does it print?, ko: 무엇이 출력될까요?, ja: 何が出力されるでしょうか。}

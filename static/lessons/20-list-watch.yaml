@@ -40,6 +40,10 @@ steps:
     en: "A controller keeps its own copy of your shop's orders. Take its place: `list.sh` and `watch.sh` send the two requests that it uses."
     ko: 컨트롤러는 상점 주문의 사본을 따로 유지합니다. 그 역할을 직접 해 보세요. `list.sh`와 `watch.sh`는 컨트롤러가 쓰는 두 가지 요청을 보냅니다.
     ja: コントローラーは、ショップの注文のコピーを自分で持ちます。その動きを再現してみましょう。`list.sh`と`watch.sh`は、コントローラーが使う2つのリクエストを送ります。
+  caption:
+    en: A controller keeps its own copy of the shop's orders. It starts with a list.
+    ko: 컨트롤러는 상점 주문의 사본을 따로 유지합니다. 먼저 목록을 조회합니다.
+    ja: コントローラーは、ショップの注文のコピーを自分で持ちます。まずリストを取得します。
   stage: &orders {view: overview, tab: keys, key: /registry/configmaps/default/}
   freeze: true
   actions:
@@ -52,6 +56,10 @@ steps:
       en: Which revision does the list as a whole have?
       ko: 목록 전체의 리비전은 몇 번일까요?
       ja: リスト全体のリビジョンを入力してください。
+    caption:
+      en: Which revision does the list as a whole have?
+      ko: 목록 전체의 리비전은 몇 번일까요?
+      ja: リスト全体のリビジョンはいくつでしょうか。
     hints:
     - {en: Read the last line., ko: 마지막 줄을 읽으세요., ja: 最後の行を読んでください。}
     wrong:
@@ -78,6 +86,10 @@ steps:
     en: Before you start to watch, a customer orders, and then cancels.
     ko: 워치를 시작하기 전에 고객이 주문했다가 취소합니다.
     ja: Watchを始める前に、お客さんが注文し、すぐに取り消します。
+  caption:
+    en: Before the watch starts, a customer orders, and then cancels.
+    ko: 워치가 시작되기 전에 고객이 주문했다가 취소합니다.
+    ja: Watchが始まる前に、客が注文し、すぐに取り消します。
   stage: *orders
   freeze: true
   remember:
@@ -109,6 +121,10 @@ steps:
     en: The picture is the watch cache. Its *reflector* receives each write from etcd, and its *ring buffer* keeps the recent ones. A client that watches gets each as a *watch event*.
     ko: 그림은 워치 캐시입니다. *reflector*가 etcd에서 쓰기를 하나씩 받고, *링 버퍼*가 최근 것을 보관합니다. 워치하는 클라이언트는 각 쓰기를 *워치 이벤트*로 받습니다.
     ja: 図はWatchキャッシュです。*reflector*がetcdから書き込みを受け取り、*リングバッファー*が最近のものを保持します。Watchしているクライアントには、それぞれが*Watchイベント*として届きます。
+  caption:
+    en: The watch cache keeps recent writes in a *ring buffer*.
+    ko: 워치 캐시는 최근 쓰기를 *링 버퍼*에 보관합니다.
+    ja: Watchキャッシュは、最近の書き込みを*リングバッファー*に保持します。
   stage: &ring {view: cache, cache: configmaps, tab: ring}
   predict:
     question:
@@ -140,6 +156,10 @@ steps:
       en: The watch has ended. From which revision should the next one start?
       ko: 워치가 끝났습니다. 다음 워치는 어느 리비전부터 시작해야 할까요?
       ja: Watchが終了しました。次のWatchを始めるリビジョンを入力してください。
+    caption:
+      en: From which revision should the next watch start?
+      ko: 다음 워치는 어느 리비전부터 시작해야 할까요?
+      ja: 次のWatchは、どのリビジョンから始めるべきでしょうか。
     hints:
     - en: Each event ends with the revision of its write.
       ko: 각 이벤트의 끝에 그 쓰기의 리비전이 있습니다.
@@ -168,6 +188,10 @@ steps:
     en: The ring buffer drops old events when it is full, and all of them when the API server restarts.
     ko: 링 버퍼는 가득 차면 오래된 이벤트를 버리고, API 서버가 재시작하면 모두 잃습니다.
     ja: リングバッファーは、いっぱいになると古いイベントを破棄し、APIサーバーが再起動するとすべて失います。
+  caption:
+    en: A restart of the API server empties the ring buffer.
+    ko: API 서버를 재시작하면 링 버퍼가 비워집니다.
+    ja: APIサーバーを再起動すると、リングバッファーは空になります。
   stage: *ring
   remember:
     before: revision
@@ -206,6 +230,10 @@ steps:
       en: "Recover as a controller does: get a new list, and watch from it"
       ko: 컨트롤러처럼 복구하세요. 목록을 새로 조회하고 거기서부터 워치하면 됩니다
       ja: コントローラーと同じように復旧します。リストを取り直し、そこからWatchしてください
+    caption:
+      en: The controller recovers with a new list.
+      ko: 컨트롤러는 목록을 새로 조회해 복구합니다.
+      ja: コントローラーは、リストを取り直して復旧します。
     hints:
     - en: Run `sh list.sh configmaps`, and give its revision to `watch.sh`.
       ko: "`sh list.sh configmaps` 명령을 실행하고 그 리비전을 `watch.sh`에 넘기세요."

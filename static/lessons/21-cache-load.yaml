@@ -49,6 +49,10 @@ steps:
       en: Select the metric that counted your lists
       ko: 방금 한 목록 조회를 센 메트릭을 선택하세요
       ja: 今のリスト取得を数えたメトリクスを選んでください
+    caption:
+      en: Which metric counted those lists?
+      ko: 이 목록 조회를 센 메트릭은 무엇일까요?
+      ja: このリスト取得を数えたメトリクスはどれでしょうか。
     hints:
     - en: Two of them count lists. Which one rose?
       ko: 목록 조회를 세는 메트릭은 두 개입니다. 어느 쪽이 올랐나요?
@@ -135,6 +139,10 @@ steps:
     en: The editor has the API server's flags. Saving them restarts it, which ends your watches.
     ko: 편집기에 API 서버의 플래그가 있습니다. 저장하면 API 서버가 재시작되고 워치도 끝납니다.
     ja: エディターにAPIサーバーのフラグがあります。保存するとAPIサーバーが再起動し、Watchも終了します。
+  caption:
+    en: A flag of the API server turns off the cache of ConfigMaps.
+    ko: API 서버의 플래그로 컨피그맵의 캐시를 끕니다.
+    ja: APIサーバーのフラグで、ConfigMapのキャッシュを無効にします。
   stage: {view: metrics, tab: cache, open: /etc/kubernetes/manifests/kube-apiserver.yaml, line: 23}
   freeze: true
   remember:

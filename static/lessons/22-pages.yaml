@@ -122,6 +122,10 @@ steps:
       en: Select a page that holds the new revision
       ko: 새 리비전이 든 페이지를 선택하세요
       ja: 新しいリビジョンが入っているページを選択してください
+    caption:
+      en: Which page holds the new revision?
+      ko: 새 리비전은 어느 페이지에 있을까요?
+      ja: 新しいリビジョンは、どのページにあるでしょうか。
     hints:
     - en: Look for a new run of pages, near the end of the file.
       ko: 파일 끝부분에 새로 생긴 연속된 페이지를 찾으세요.

@@ -132,6 +132,10 @@ steps:
       en: In line 92, change the `path` to `/var/lib/restored`, and press Save
       ko: 92번째 줄의 `path` 값을 `/var/lib/restored` 경로로 바꾸고 ‘저장’을 누르세요
       ja: 92行目の`path`を`/var/lib/restored`に変更し、「保存」を押してください
+    caption:
+      en: The manifest of etcd gets the restored directory.
+      ko: etcd의 매니페스트가 복원한 디렉터리를 가리키게 합니다.
+      ja: etcdのマニフェストを、復元したディレクトリに向けます。
     hints:
     - en: It is the last `hostPath`, at the end of `etcd.yaml`.
       ko: "`etcd.yaml` 파일 끝에 있는 마지막 `hostPath` 항목입니다."

@@ -27,6 +27,7 @@ steps:
   actions:
   - wait: <<lease>>.version >= was.version + 2
     text: {en: "Press Play, and watch the picture", ko: ‘재생’을 누르고 그림을 지켜보세요, ja: 「再生」を押し、図を見てください}
+    caption: {en: Time passes., ko: 시간이 흐릅니다., ja: 時間が進みます。}
   - enter: '["10", "10s", "10 s", "10 seconds", "10초", "10秒", "11"]'
     text: {en: About how many seconds pass between two writes?, ko: 쓰기와 쓰기 사이는 약 몇 초인가요?, ja: 書き込みの間隔は、およそ何秒ですか。}
     hints:
@@ -92,6 +93,7 @@ steps:
   actions:
   - goal: <<often>>
     text: {en: "Set the interval to `20s`, and press Save", ko: 주기를 `20s`로 바꾸고 ‘저장’을 누르세요, ja: 間隔を`20s`に変更し、「保存」を押してください}
+    caption: {en: The interval becomes `20s`., ko: 간격을 `20s`로 바꿉니다., ja: 間隔を`20s`にします。}
     hints:
     - en: It is the value of `--etcd-compaction-interval`.
       ko: "`--etcd-compaction-interval` 플래그의 값입니다."

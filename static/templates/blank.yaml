@@ -9,5 +9,6 @@ steps:
   goals:
   - text: {en: Its key exists, ko: 키가 존재함, ja: キーが存在する}
     cel: readable("/registry/configmaps/default/demo")
+    form: {kind: key, key: /registry/configmaps/default/demo}
   solution:
   - kubectl create configmap demo

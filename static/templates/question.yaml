@@ -23,6 +23,7 @@ steps:
   goals:
   - text: {en: The Secret is stored, ko: 시크릿이 저장됨, ja: Secretが保存されている}
     cel: readable("/registry/secrets/default/token")
+    form: {kind: key, key: /registry/secrets/default/token}
   hints:
   - en: Use `kubectl create secret generic`.
     ko: "`kubectl create secret generic` 명령을 사용하세요."

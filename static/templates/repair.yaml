@@ -11,6 +11,7 @@ steps:
   stage: {view: keys, key: /registry/configmaps/default/settings}
   goals:
   - text: {en: The mode is production, ko: mode 값이 production임, ja: modeがproductionである}
-    cel: object("configmaps", "default", "settings").data.mode == "production"
+    cel: object("configmaps", "default", "settings") != null && string(object("configmaps", "default", "settings").data.mode) == "production"
+    form: {kind: field, resource: configmaps, namespace: default, name: settings, field: data.mode, value: production}
   solution:
   - kubectl patch configmap settings -p '{"data":{"mode":"production"}}'

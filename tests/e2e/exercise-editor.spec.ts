@@ -9,6 +9,12 @@ import { memberFault } from "./support/raft";
 const field = (app: App, path: string) => app.locator(`[data-field="${path}"]`);
 const exercises = (link: string) => parseAllDocuments(unpack(link)).map((document) => document.toJS());
 
+async function addGoal(app: App, kind: string, goal: string, values: Record<string, string>) {
+  await app.select('[data-do="goal-kind"]', kind);
+  await app.do("add-goal");
+  for (const [name, value] of Object.entries(values)) await app.fill(field(app, `${goal}.form.${name}`), value);
+}
+
 async function record(app: App, action: string, command: string, output: string) {
   await app.do(action);
   await app.expectVisible("[data-recording]");
@@ -35,11 +41,17 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
 
   // Recording a later step starts from the solution of the earlier ones.
   await app.do("add-step");
-  await app.select('[data-do="goal-kind"]', "field");
-  await app.do("add-goal");
+  const color = { resource: "cm", name: "demo", field: "data.colour", value: "blue" };
+  await addGoal(app, "field", "steps.1.goals.0", color);
+  await expect(app.locator('[id="steps.1.goals.0.form.name.offers"] [value="demo"]')).toBeAttached();
   await app.expectVisible('.exercise-goal[data-met="false"]');
   const patch = `kubectl patch configmap demo -p '{"data":{"color":"blue"}}'`;
   await record(app, "record-solution", patch, "demo patched");
+  await app.do("check-exercise");
+  await app.expectText('[data-problem="steps.1.text"]', "still the placeholder");
+  await app.expectText('[data-problem="steps.1.goals.0"]', "This is not met");
+  await app.fill(field(app, "steps.1.text"), "Make it blue.");
+  await app.fill(field(app, "steps.1.goals.0.form.field"), "data.color");
   await app.expectVisible('.exercise-goal[data-met="true"]');
   await app.do("add-hint");
   await app.expectVisible('.exercise-problems[data-state="incomplete"]:not(:has(li))');
@@ -59,6 +71,7 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
   const { solution, hints } = full.steps[1];
   expect([full.setup[0], solution, hints]).toEqual(["kubectl create namespace shop", [patch], ["no"]]);
   for (const step of full.steps) for (const key of ["hints", "solution"]) delete step[key];
+  for (const step of full.steps) delete step.goals[0].form;
   expect(exercises(await handoutLink(app))).toStrictEqual([{ ...full, hide_solutions: true }]);
   await app.do("close-handout");
 
@@ -93,6 +106,8 @@ test("the YAML and the form stay in step, and only valid assignments are handed 
   await app.do("new-draft");
   await expect(field(app, "id")).toHaveValue("apply-2");
   await app.do("hand-out");
+  const listed = await app.locator(".handout fieldset:nth-of-type(2) code").allInnerTexts();
+  expect(listed.slice(0, 4)).toEqual(["tour", "apply", "apply-challenge", "revisions"]);
   const [draft, builtIn] = await app.locator('[data-choose="apply"]').all();
   await app.act(draft.check());
   await app.act(builtIn.check());
@@ -126,6 +141,7 @@ test("commands, controls and selections are recorded as actions", async ({ open 
   await app.click('.lesson [data-offer="run"]');
   await app.expectVisible('.lesson [data-offer="control"]');
   expect(await app.state("revision"), "the preview starts again from an empty store").toBe(2);
+  await app.fill(field(app, "steps.0.actions.2.text"), "Select m2");
   await app.do("check-exercise");
   await app.expectVisible('.exercise-problems[data-state="passed"]');
 });
@@ -177,14 +193,14 @@ test("a rejected command, a value and a challenge pass the check without any YAM
   await record(app, "record-actions", "kubectl create configmap demo", "already exists");
   await expect(field(app, "steps.1.actions.0.fails")).toBeChecked();
   await app.expectText('[data-cell="judged"]', "POST /api/v1/namespaces/default/configmaps 409");
-  await app.select('[data-do="goal-kind"]', "value");
-  await app.do("add-goal");
+  const key = "/registry/configmaps/default/demo";
+  await addGoal(app, "value", "steps.1.goals.0", { key });
+  await app.fill(field(app, "steps.1.text"), "Create it again.");
   await app.do("add-step");
+  await app.fill(field(app, "steps.2.text"), "Try an invalid name.");
   await app.click(field(app, "steps.2.challenge"));
-  for (const kind of ["key", "rejected"]) {
-    await app.select('[data-do="goal-kind"]', kind);
-    await app.do("add-goal");
-  }
+  await addGoal(app, "key", "steps.2.goals.0", { key });
+  await addGoal(app, "rejected", "steps.2.goals.1", { resource: "configmap" });
   await app.do("check-exercise");
   await app.expectText('[data-problem="steps.2.solution"]', "The goals need a solution");
   await record(app, "record-solution", "kubectl create cm Demo", "Invalid value");

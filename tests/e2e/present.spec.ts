@@ -15,6 +15,8 @@ async function expectLegible(app: App, name: string) {
   expect.soft(await app.has('[data-cell="failure"]'), `${name}: a press has failed`).toBe(false);
   const isCut = await app.element(CAPTION).evaluate((caption) => caption.scrollHeight > caption.clientHeight + 1);
   expect.soft(isCut, `${name}: the caption is cut off`).toBe(false);
+  const outline = app.locator(".evidence[data-cut]");
+  expect.soft(await outline.count(), `${name}: the marked element is cut off`).toBe(0);
   for (const [selector, least] of Object.entries({ [CAPTION]: 36, ".main": 24 })) {
     const { text, size } = await smallestText(app, selector);
     expect.soft(size, `${name}: the size of "${text}"`).toBeGreaterThanOrEqual(least);
@@ -29,17 +31,41 @@ for (const text of readExercises("lessons").values()) {
   });
 }
 
-test("the back key undoes each press of a lesson", async ({ open }) => {
-  const app = await open({ ...HALL, path: "#lesson=leader&present" });
-  const screen = async () => [await app.state("event"), await app.text(CAPTION), await app.text(".main")];
-  const screens: unknown[] = [];
-  await presentToEnd(app, async () => screens.push(await screen()));
-  for (let index = screens.length - 2; index >= 0; index--) {
+for (const id of ["apply", "revisions", "deployment", "leader", "bytes", "list-watch"]) {
+  test(`the back key undoes each press of lesson ${id}`, async ({ open }) => {
+    const app = await open({ ...HALL, path: `#lesson=${id}&present` });
+    const screen = async () => [await app.state("event"), await app.text(CAPTION), await app.text(".main")];
+    const screens: unknown[] = [];
+    await presentToEnd(app, async () => screens.push(await screen()));
+    for (let index = screens.length - 2; index >= 0; index--) {
+      await app.press("PageUp");
+      expect.soft(await screen(), `slide ${index}`).toEqual(screens[index]);
+    }
     await app.press("PageUp");
-    expect.soft(await screen(), `slide ${index}`).toEqual(screens[index]);
-  }
-  await app.press("PageUp");
-  expect(await slideIndex(app)).toBe(0);
+    expect(await slideIndex(app)).toBe(0);
+  });
+}
+
+test("a reload returns to the slide, B blanks the screen, and N shows the cues", async ({ open }) => {
+  const app = await open({ ...HALL, path: "#teach=present" });
+  await app.click('[data-present="revisions"]');
+  await presentTo(app, "✓ 15");
+  await app.expectText(".picture", "mug: 15");
+  const screen = async () => [await slideIndex(app), await app.text(CAPTION), await app.text(".main")];
+  const before = await screen();
+  await app.reload();
+  await app.expectVisible(CAPTION);
+  expect(await screen()).toEqual(before);
+  await app.press("b");
+  await app.expectVisible(".slide-blank");
+  await app.press("PageDown");
+  await app.expectAbsent(".slide-blank");
+  expect(await screen()).toEqual(before);
+  await app.expectAbsent(".presenter-keys");
+  await app.press("n");
+  await presentTo(app, "Next: etcdctl get");
+  await presentToEnd(app);
+  await app.expectText('[data-cell="place"]', "Recap");
 });
 
 test("the teacher leaves the script and returns, and nobody's progress changes", async ({ open }) => {
@@ -125,6 +151,7 @@ test("a demonstration is recorded, presented and embedded", async ({ open }) => 
   await app.do("stop-recording");
   const labels = await app.locator(".recorded-action .field > span").allInnerTexts();
   expect(labels).toEqual(["Step 1", "Step 2 · Overview", "Step 3 · Bytes", "Step 4 · Keys"]);
+  await app.fill('[data-field="steps.0.text"]', "Where does a password go?");
   await app.fill('[data-field="steps.2.text"]', "The password is readable.");
   await app.do("check-exercise");
   await app.expectVisible('.exercise-problems[data-state="passed"]');
@@ -142,9 +169,34 @@ test("a demonstration is recorded, presented and embedded", async ({ open }) => 
   await app.goto(
     (await app.page.evaluate(() => navigator.clipboard.readText())).match(/src="([^"]+)"/)![1].replace("&wait", ""),
   );
-  await presentTo(app, "Next: kubectl delete secret db");
-  await app.do("slide-forward");
-  await app.expectText(".snippets", 'secret "db" deleted');
+  await presentToEnd(app);
+  await app.expectText(".snippets", "kubectl delete secret db");
+});
+
+/** Returns the blank space on the left of, above, on the right of and below what a picture shows, in pixels. */
+function margins(png: Buffer) {
+  const { width, height, data } = PNG.sync.read(png);
+  const found = [width, height, width, height];
+  for (let i = 0; i < width * height; i++) {
+    if (data.readUInt32LE(4 * i) === data.readUInt32LE(0)) continue;
+    const [x, y] = [i % width, Math.floor(i / width)];
+    for (const [side, gap] of [x, y, width - 1 - x, height - 1 - y].entries()) found[side] = Math.min(found[side], gap);
+  }
+  return found;
+}
+
+test("the picture of each view is cropped", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.run("kubectl create deployment web --image=nginx --replicas=2");
+  for (const view of "overview changes bytes encryption cache raft keys storage metrics sizing".split(" ")) {
+    await app.showView(view);
+    const { height } = await app.box(".main");
+    await app.click('[data-do="menu"]');
+    const { bytes } = await app.download('[data-menu="picture"]');
+    expect(margins(bytes), view).toEqual([24, 24, 24, 24]);
+    // Without a selection, the diagram is all of Overview.
+    if (view === "overview") expect(PNG.sync.read(bytes).height).toBeLessThan(2 * 0.75 * height);
+  }
 });
 
 for (const singleFile of [false, true]) {
@@ -152,8 +204,9 @@ for (const singleFile of [false, true]) {
     const app = await open({ ...LAPTOP, singleFile, view: "raft", dark: true });
     await app.click('[data-do="menu"]');
     const { name, bytes } = await app.download('[data-menu="picture"]');
-    const [{ width, height, data }, view] = [PNG.sync.read(bytes), await app.box(".main")];
-    expect([name, width, height]).toEqual(["etcdscope-raft.png", 2 * view.width, 2 * view.height]);
+    const { width, height, data } = PNG.sync.read(bytes);
+    expect([name, margins(bytes)]).toEqual(["etcdscope-raft.png", [24, 24, 24, 24]]);
+    expect(height).toBeLessThan(2 * (await app.box(".view")).height);
     // Light text and lines on a dark ground.
     const light = data.filter((value: number, i: number) => i % 4 === 1 && value > 128).length / (width * height);
     expect([light > 0.005, light < 0.2]).toEqual([true, true]);

@@ -116,7 +116,9 @@ test("a replay leaves the teacher's cluster and progress untouched", async ({ ap
   expect(JSON.parse((await app.download('[data-do="progress"]')).text).lessons).toEqual([]);
 });
 
-test("a forged result shows its status and scores nothing, and results outlast a reload", async ({ open }) => {
+test("a forged result shows its status and scores nothing, and results and their acceptance outlast a reload", async ({
+  open,
+}) => {
   const app = await open({ path: "#teach=results" });
   const learner = "Mallory ".repeat(20).trim();
   const forged = { ...JSON.parse(await solve(EXERCISE, learner)), replay_version: 0, inputs: [] };
@@ -129,6 +131,17 @@ test("a forged result shows its status and scores nothing, and results outlast a
   ]);
   await expect(app.locator(".grade-status b")).toBeInViewport({ ratio: 1 });
   await app.expectAccessible();
+
+  const total = async () => {
+    await app.click(".results-main .segmented button:first-child");
+    const { text } = await app.download('[data-do="export-csv"]');
+    return [await app.locator(".gradebook .sum").textContent(), text.split("\r\n")[1].split(",")[2]];
+  };
+  expect(await total()).toEqual(["", ""]);
+  await app.do("accept");
+  await app.expectAccessible();
+  await app.reload();
+  expect(await total()).toEqual(["0", "0"]);
   await app.do("clear-results");
   await app.reload();
   await app.expectAbsent(".grades");
@@ -163,8 +176,8 @@ test("a class works from the single file, and a renamed copy fails the goal with
   await app.fill(field("steps.0.text"), "Create a ConfigMap named `<<name>>`.");
   await app.fill(field("steps.0.goals.0.cel"), 'keys("/registry/configmaps/default/").size() > 1');
   await app.select('[data-do="goal-kind"]', "key");
-  await app.fill('[data-parameter="key"]', "/registry/configmaps/default/<<name>>");
   await app.do("add-goal");
+  await app.fill(field("steps.0.goals.1.form.key"), "/registry/configmaps/default/<<name>>");
   await app.do("record-solution");
   await app.run("kubectl create configmap demo");
   await app.do("stop-recording");

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Op } from "../../web/js/messages";
 import { Engine } from "../../web/js/worker/engine";
-import { type Progress, type Result, parse, serialize } from "../../web/js/worker/progress";
+import { type Progress, type Result, add, parse, serialize } from "../../web/js/worker/progress";
 import * as storage from "../../web/js/worker/storage";
 import { Tab, answer, boot, clearStorage, go, line, openTerminal } from "./tab";
 
@@ -77,6 +77,22 @@ test("imported progress resumes, and an older, damaged or newer file changes not
   await tab.send({ type: "import-progress", bytes: serialize({ format: "etcdscope progress", version: 7 }) });
   assert.equal(tab.last("notice").detail, "format version 7: this program reads 1");
   assert.deepEqual([tab.last("progress").lessons, await (await start(tab)).keys()], [HALF_DONE, "/a"]);
+});
+
+test("a restart keeps the attempts that have other answers, up to twelve", () => {
+  const guess = (value: number) => ({
+    event: 1,
+    input: { Lesson: { Enter: { step: 1, action: 1, value: `${value}` } } },
+  });
+  const claims = [{ answer: null, hints: 0, solution: false, goals: [false], done: false }];
+  const blank = { lesson: { id: "a", digest: "", variant: "" }, earlier: [], claims } as unknown as Result;
+  const earlier = (states: number[][]) => {
+    const all: Progress = { entries: [], versions: {} };
+    for (const values of states) add(all, { ...blank, inputs: values.map(guess) }, 1);
+    return all.entries[0].result.earlier.map((attempt) => attempt.inputs);
+  };
+  assert.deepEqual(earlier([[1], [1, 2], [], [3], [3, 4]]), [[guess(1), guess(2)]]);
+  assert.equal(earlier(Array.from({ length: 40 }, (_, n) => [n])).length, 12);
 });
 
 test("an imported result with a very long ID does not break the list", async () => {

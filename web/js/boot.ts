@@ -25,7 +25,7 @@ import { startSizing } from "./sizing-run";
 import { SnapshotFile } from "./snapshot-file";
 import type { Term, TermHooks } from "./term";
 import { takeToken } from "./token";
-import { STORAGE_NAME, isEmbed } from "./web-storage";
+import { STORAGE_NAME, isEmbed, session } from "./web-storage";
 import { useDatabase } from "./worker/storage";
 import { WorkerClient } from "./worker-client";
 
@@ -232,6 +232,8 @@ const api = {
   reportPanic: (message: string) => errorNotice.show(message),
   pref,
   setPref,
+  tabValue: (key: string) => session.get(key),
+  setTabValue: (key: string, value: string) => session.set(key, value),
 };
 
 export type Api = typeof api;

@@ -101,6 +101,9 @@ class Exercise {
       for (let step = 0; step < this.count("steps"); step++) {
         if (!solutions) for (const key of ["solution", "claims"]) doc.deleteIn(["steps", step, key]);
         if (!hints) doc.deleteIn(["steps", step, "hints"]);
+        for (let goal = 0; goal < this.count(`steps.${step}.goals`); goal++) {
+          doc.deleteIn(["steps", step, "goals", goal, "form"]);
+        }
         for (let action = 0; action < this.count(`steps.${step}.actions`); action++) {
           if (!hints) doc.deleteIn(["steps", step, "actions", action, "hints"]);
           if (!solutions) doc.deleteIn(["steps", step, "actions", action, "solution"]);

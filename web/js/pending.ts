@@ -43,6 +43,15 @@ export function nextFrame(): Promise<void> {
   });
 }
 
+// Resolves once the page has been rendered for its present size, or after a limit if it keeps changing.
+export async function rendered(): Promise<void> {
+  // A render changes sizes, and whatever measures itself renders again in the next frame.
+  for (let frames = 0, idle = 0; frames < 30 && idle < 3; frames++) {
+    idle = (await rendererIsIdle()) ? idle + 1 : 0;
+    await nextFrame();
+  }
+}
+
 // Resolves after a frame before, during and after which nothing was pending. Whatever a render or its layout causes
 // (an effect, a resize observer, the request of a new view) registers by the end of that frame.
 export async function settled(): Promise<void> {
@@ -51,8 +60,8 @@ export async function settled(): Promise<void> {
     const before = begun;
     // The code that awaits the last work runs in microtasks, so start from a new task.
     await new Promise((resolve) => setTimeout(resolve));
-    const rendered = await rendererIsIdle();
+    const wasIdle = await rendererIsIdle();
     await nextFrame();
-    if (rendered && (await rendererIsIdle()) && begun === before && owners.size === 0) return;
+    if (wasIdle && (await rendererIsIdle()) && begun === before && owners.size === 0) return;
   }
 }

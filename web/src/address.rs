@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use protocol::ViewKind;
 use protocol::lesson::{BytesTab, EncryptionTab};
+use protocol::slides::Script;
 use trace::Stage;
 
 use crate::host;
@@ -17,6 +18,9 @@ use crate::state::view::{Panel, View, ViewAction};
 use crate::state::views::bytes::Subject;
 use crate::state::views::sizing::Form;
 
+/// The key of the presented script in the tab's storage.
+const SCRIPT: &str = "presentation";
+
 /// Returns the view that the URL names.
 pub fn named() -> Option<ViewKind> {
     host::param("view").and_then(|name| ViewKind::from_id(&name))
@@ -28,10 +32,23 @@ pub fn learn_page() -> Option<LearnPage> {
     host::param("learn").map(|value| LearnPage::from_param(&value)).or(panel)
 }
 
+/// Keeps the script of a presentation in this tab, so that the URL needs only the number of its slide.
+pub fn keep_script(script: &Script) {
+    host::set_tab_value(SCRIPT, &protocol::encode(script).into_iter().map(char::from).collect::<String>());
+}
+
+/// Returns the slide that was on screen before a reload.
+fn reloaded_slide() -> Option<LessonSource> {
+    let index = host::param("slide")?.parse::<usize>().ok()?.checked_sub(1)?;
+    let bytes: Vec<u8> = host::tab_value(SCRIPT)?.chars().map(|c| c as u8).collect();
+    Some(LessonSource::Slide(protocol::decode(&bytes).ok()?, index))
+}
+
 /// Returns the lesson that the URL names. A URL that the page wrote also names a view.
 pub fn linked_lesson() -> Option<LinkedLesson> {
-    let source =
-        host::param("pack").map(LessonSource::Packed).or(host::param("lesson").map(LessonSource::Id))?;
+    let named =
+        || host::param("pack").map(LessonSource::Packed).or(host::param("lesson").map(LessonSource::Id));
+    let source = reloaded_slide().or_else(named)?;
     Some(LinkedLesson {
         source,
         is_shared: host::param("view").is_none(),

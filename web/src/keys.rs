@@ -130,7 +130,7 @@ impl Keys {
     /// Handles the keys of a presentation, and returns whether this is one. A clicker sends Page Down and Page Up,
     /// which also work in a terminal. A key that is held down counts once.
     fn turn_slide(&self, e: &KeyboardEvent) -> bool {
-        let slides = &self.session.slides;
+        let (slides, is_on_script) = (&self.session.slides, self.session.on_script().is_some());
         let is_free = !typing(e) && !e.default_prevented();
         let action = match e.key().as_str() {
             _ if slides.show.is_none() && !slides.is_pending() || e.shift_key() => return false,
@@ -142,8 +142,17 @@ impl Keys {
             "ArrowRight" | "ArrowDown" => SlideIntent::Forward,
             " " | "Enter" if !pressing(e) => SlideIntent::Forward,
             "ArrowLeft" | "ArrowUp" => SlideIntent::Back,
-            // These would move the cluster, and some clickers have a button that sends the first.
-            "." | "," | "Home" | "End" if self.session.on_script().is_some() => return true,
+            // The blank button of a clicker sends one of these.
+            "b" | "B" | "." if is_on_script => {
+                self.ui.dispatch(FrameAction::Blank(!self.view.frame.is_blank));
+                return true;
+            }
+            "n" | "N" if is_on_script => {
+                self.ui.dispatch(FrameAction::Cues(!self.view.frame.shows_cues));
+                return true;
+            }
+            // These would move the cluster.
+            "," | "Home" | "End" if is_on_script => return true,
             _ => return false,
         };
         if !e.repeat() && !slides.is_pending() {

@@ -43,7 +43,7 @@ lesson: LessonVersion,
  */
 learner: string,
 /**
- * The attempts before a rewind or restart that have a first answer or used more help, oldest first.
+ * The attempts before a rewind or restart that have another answer or used more help, oldest first.
  */
 earlier: Array<AttemptLog>,
 /**

@@ -20,8 +20,10 @@ const FORMAT = "etcdscope progress";
 const VERSION = 1;
 // The page counts steps, options and hints in 16 bits.
 const MAX_COUNT = 0xffff;
-// Pruning leaves at most three earlier attempts for each step, and takes quadratic time.
+// Pruning leaves at most three earlier attempts for each step, or `MAX_RETRIED`, and takes quadratic time.
 const MAX_EARLIER = 255;
+// Beyond this many earlier attempts, none is kept only for its tries, because grading replays each.
+const MAX_RETRIED = 12;
 
 export const versionOf = ({ lesson }: Result) => `${lesson.id}@${lesson.digest}@${lesson.variant}`;
 export const find = (all: Progress, version?: string) =>
@@ -54,20 +56,35 @@ const attemptsOf = ({ earlier, replay_version, claims, end, duration, inputs }: 
   { replay_version, claims, end, duration, inputs },
 ];
 
-// Drops the earlier attempts that add nothing to the first tries, such as the last one's own earlier states.
+// Returns the options that were chosen and the values that were entered. The inputs of an imported file are unchecked.
+const answersOf = ({ inputs }: AttemptLog) =>
+  (inputs as ({ input?: { Lesson?: { Answer?: unknown; Enter?: unknown } } } | null)[])
+    .map((logged) => logged?.input?.Lesson)
+    .filter((action) => action?.Answer || action?.Enter)
+    .map((action) => JSON.stringify(action));
+
+// Drops the earlier attempts that add nothing to the first tries or to the answers given, such as the last one's own
+// earlier states.
 function pruned(result: Result): Result {
   const tries = JSON.stringify(firstTries(result));
+  const answers = new Map([result, ...result.earlier].map((attempt) => [attempt, answersOf(attempt)]));
+  const count = ({ earlier }: Result) => new Set([result, ...earlier].flatMap((each) => answers.get(each)!)).size;
+  const all = count(result);
   let kept = result;
-  for (const attempt of result.earlier) {
-    const fewer = { ...kept, earlier: kept.earlier.filter((other) => other !== attempt) };
-    if (JSON.stringify(firstTries(fewer)) === tries) kept = fewer;
-  }
+  const drop = (canDoWith: (fewer: Result) => boolean) => {
+    for (const attempt of kept.earlier) {
+      const fewer = { ...kept, earlier: kept.earlier.filter((other) => other !== attempt) };
+      if (JSON.stringify(firstTries(fewer)) === tries && canDoWith(fewer)) kept = fewer;
+    }
+  };
+  drop((fewer) => count(fewer) === all);
+  drop((fewer) => fewer.earlier.length >= MAX_RETRIED);
   return kept;
 }
 
 // Adds a result; an imported one has no `attempt`. An attempt's latest state replaces its earlier ones, unless one of
 // them was finished. Another attempt has to catch up first, so that an idle tab or a restart after an update discards
-// nothing. Whichever of the two does not count stays in the result if it has a first try.
+// nothing. Whichever of the two does not count stays in the result if it has a try of its own.
 export function add(all: Progress, result: Result, attempt?: number) {
   const old = find(all, versionOf(result));
   if (!old) return void all.entries.push({ result, attempt });

@@ -23,10 +23,11 @@ pub struct Props {
     pub command: Option<String>,
 }
 
-/// Renders the keys of presenter mode. `forward` says what the forward key does.
-pub fn keys(t: T, forward: Msg) -> Html {
+/// Renders the keys of presenter mode. Some are only for slides.
+pub fn keys(t: T, has_slides: bool) -> Html {
+    let of_slides = [("B", msg::PRESENT_KEY_BLANK), ("N", msg::PRESENT_KEY_CUES)];
     let all = [
-        ("→", forward),
+        ("→", if has_slides { msg::PRESENT_KEY_FORWARD } else { msg::PRESENT_KEY_STEP }),
         ("←", msg::PRESENT_KEY_BACK),
         ("+ −", msg::PRESENT_KEY_SIZE),
         ("1–9", msg::PRESENT_KEY_VIEWS),
@@ -34,7 +35,9 @@ pub fn keys(t: T, forward: Msg) -> Html {
     ];
     html! {
         <ul class="plain presenter-keys">
-            for (key, name) in all { <li><kbd>{ key }</kbd>{ " " }{ t.s(name) }</li> }
+            for (key, name) in all.into_iter().chain(of_slides.into_iter().filter(|_| has_slides)) {
+                <li><kbd>{ key }</kbd>{ " " }{ t.s(name) }</li>
+            }
         </ul>
     }
 }
@@ -126,5 +129,5 @@ pub struct HintProps {
 pub fn key_hint(HintProps { t, activity }: &HintProps) -> Html {
     let (at_entry, is_used) = (use_memo((), |()| *activity), use_mut_ref(|| false));
     *is_used.borrow_mut() |= *at_entry != *activity;
-    html! { if !*is_used.borrow() { <div class="notice left">{ keys(*t, msg::PRESENT_KEY_STEP) }</div> } }
+    html! { if !*is_used.borrow() { <div class="notice left">{ keys(*t, false) }</div> } }
 }

@@ -50,9 +50,14 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
     });
     // A linked lesson stays in the URL until it has started.
     let starting = session.replaced.is_none() && session.lesson.is_none();
-    let linked =
-        ["lesson", "pack"].into_iter().filter(|_| starting).find_map(|name| Some((name, host::param(name)?)));
+    let linked = ["lesson", "pack", "slide"]
+        .into_iter()
+        .filter(|_| starting)
+        .find_map(|name| Some((name, host::param(name)?)));
     let params: Vec<_> = state::address::write(view, session).into_iter().chain(linked).collect();
+    use_effect_with(session.slides.show.as_ref().map(|show| show.script.clone()), |script| {
+        script.iter().for_each(|script| address::keep_script(script))
+    });
     use_effect_with(params, move |params| {
         if !embedded {
             host::address(

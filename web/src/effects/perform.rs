@@ -99,6 +99,9 @@ pub fn perform(page: &Dispatcher, effect: Effect) {
             page.dispatch(EffectResult::Library(all, is_stored));
         }
         Effect::LoadClass => {
+            let accepted = storage::pref(results::ACCEPTED_PREF).unwrap_or_default();
+            let digests = accepted.split_whitespace().map(String::from).collect();
+            page.dispatch(results::ResultsAction::Accept(digests, true));
             host::files::load_class(move |files| page.dispatch(results::ResultsAction::Add(files)))
         }
         Effect::ClearClass => clear_class(),

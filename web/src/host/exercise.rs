@@ -101,6 +101,10 @@ impl Draft {
 }
 
 impl Document for Draft {
+    fn get(&self, path: &str) -> String {
+        self.exercise.get(path)
+    }
+
     fn count(&self, path: &str) -> usize {
         self.exercise.count(path)
     }

@@ -24,6 +24,12 @@ extern "C" {
     /// Reads a parameter from the URL's fragment or query.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn param(name: &str) -> Option<String>;
+    /// Reads a value that only this tab has, and that survives a reload.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = tabValue)]
+    pub fn tab_value(key: &str) -> Option<String>;
+    /// Stores such a value, if the browser allows it.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = setTabValue)]
+    pub fn set_tab_value(key: &str, value: &str);
     /// Returns the page's URL without its query and fragment.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn place() -> String;

@@ -1,6 +1,6 @@
 //! The list of what can be presented.
 
-use i18n::{Msg, msg};
+use i18n::{Msg, msg, say};
 use protocol::scenario::{Example, RaftScenario, ScenarioId};
 use protocol::slides::Script;
 use yew::prelude::*;
@@ -20,10 +20,15 @@ pub fn scripts(UiProps { ui }: &UiProps) -> Html {
         html! { <button data-present={id.to_owned()} {onclick}>{ label }</button> }
     };
     let exercise = |id: &String| ui.on(SlideIntent::StartLesson(id.clone()));
-    let lesson = |Lesson { id, summary, challenge, .. }: &Lesson| {
+    let lesson = |Lesson { id, summary, title, minutes, challenge, .. }: &Lesson| {
         html! {
             <li>
-                { link(id, summary, exercise(id)) }
+                <button data-present={id.clone()} onclick={exercise(id)}>
+                    <b>{ summary }</b>
+                    { " " }
+                    <span class="label">{ say!(t, msg::LESSON_MINUTES, n = minutes) }</span>
+                    <span class="question">{ title }</span>
+                </button>
                 if let Some(challenge) = challenge {
                     <button
                         class="link label"

@@ -4,8 +4,8 @@ use gradebook::table::letter;
 use i18n::lesson::controls;
 use i18n::{T, msg, say};
 use protocol::Input;
-use protocol::lesson::{EvidenceMark, Inline, Line};
-use protocol::slides::{Caption, Emphasis, Failure, Placement, Slide, Snippet, Solution, Source};
+use protocol::lesson::{Evidence, EvidenceMark, Inline, Line};
+use protocol::slides::{Caption, Emphasis, Failure, Figure, Placement, Slide, Snippet, Solution, Source};
 use yew::prelude::*;
 
 use crate::components::lesson::text::{plain, words};
@@ -130,10 +130,9 @@ fn failure(t: T, failure: &Failure) -> Html {
 #[component(SlidePanels)]
 pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     let (t, slide, has_arrived) = (ui.t, show.slide(), show.motion == Motion::Still);
-    let in_view = slide
-        .evidence
-        .clone()
-        .filter(|e| has_arrived && !matches!(e.mark, Some(EvidenceMark::Output { .. })));
+    let Figure { view: opened, selections, part, .. } = slide.figure.clone();
+    let in_view =
+        has_arrived.then(|| Evidence { view: opened, selections, mark: part.map(EvidenceMark::Part) });
     use_outline(in_view, view, show.index as u32);
     use_effect_with((show.index, has_arrived), |_| crate::dom::reveal(".snippets :is(mark, ins)"));
     // While a press is played, the view has the screen, and the result is not given away.
@@ -148,6 +147,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
         !is_playing && matches!(inputs[..], [Input::TermLine { .. } | Input::WriteFile { .. }, ..]);
     let next = match show.next() {
         _ if is_playing => t.s(msg::PRESENT_PLAYING).into(),
+        _ if !view.frame.shows_cues => Html::default(),
         Some(next) if !next.inputs.is_empty() => {
             html! { <>{ t.s(msg::PRESENT_NEXT) }{ " " }{ name_of_press(t, &next.inputs) }</> }
         }
@@ -181,8 +181,15 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
                     if !inputs.is_empty() && !is_snippeted { <b>{ name_of_press(t, inputs) }</b> }
                     <span class="cut">{ next }</span>
                 </p>
-                if show.index == 0 { { keys(t, msg::PRESENT_KEY_FORWARD) } }
+                if view.frame.shows_cues { { keys(t, true) } }
             </section>
+            if view.frame.is_blank {
+                <button
+                    class="slide-blank"
+                    aria-label={t.s(msg::PRESENT_UNBLANK)}
+                    onclick={ui.on(FrameAction::Blank(false))}
+                />
+            }
         </>
     }
 }
@@ -192,7 +199,7 @@ pub fn preparing(t: T) -> Html {
     html! {
         <div class="slide-cover" data-cell="preparing">
             <p role="status">{ t.s(msg::PRESENT_PREPARING) }</p>
-            { keys(t, msg::PRESENT_KEY_FORWARD) }
+            { keys(t, true) }
         </div>
     }
 }

@@ -9,7 +9,7 @@ mod table;
 use crate::output::{print, report, write_file};
 use crate::progress;
 use gradebook::table::{Row, csv, mark_duplicates};
-use gradebook::{Gradebook, Graded};
+use gradebook::{Gradebook, Graded, Learner, Verification};
 use protocol::lesson::Lang;
 use protocol::teach::{FileError, Grade, MarkingSchemes, Marks};
 use std::io::{self, Read, Write};
@@ -27,8 +27,15 @@ pub struct Options {
     #[arg(value_name = "PATH")]
     path: PathBuf,
     /// Format of the table. The gradebook is CSV with a row for each learner; the others have one for each result
-    #[arg(long, default_value = "csv")]
-    format: Format,
+    /// [default: csv, or gradebook if results are accepted]
+    #[arg(long)]
+    format: Option<Format>,
+    /// Count this learner's unverified results in the gradebook's total; can be repeated
+    #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
+    accept: Vec<String>,
+    /// Count every unverified result in the gradebook's totals
+    #[arg(long)]
+    accept_all: bool,
     /// Write the table to a file instead of standard output
     #[arg(short, long, value_name = "FILE", allow_hyphen_values = true)]
     output: Option<String>,
@@ -49,6 +56,17 @@ enum Format {
     Json,
     Html,
     Gradebook,
+}
+
+impl Options {
+    /// Returns the format. Fails if results are accepted for one that has no totals.
+    fn format(&self) -> Result<Format, String> {
+        match (self.format, self.accept_all || !self.accept.is_empty()) {
+            (format, false) => Ok(format.unwrap_or(Format::Csv)),
+            (None | Some(Format::Gradebook), true) => Ok(Format::Gradebook),
+            (Some(_), true) => Err("--accept and --accept-all apply only to --format gradebook".into()),
+        }
+    }
 }
 
 /// Grades one file in this process. Standard input has the teacher's copies as a line of JSON, and then the file.
@@ -102,6 +120,7 @@ fn grade_in_subprocess(file: &[u8], copies: &[String], timeout: u64) -> io::Resu
 
 #[expect(clippy::disallowed_methods, reason = "the threads only wait for subprocesses")]
 fn grade_all(options: &Options) -> Result<(), String> {
+    let format = options.format()?;
     let copies = options.lessons.as_ref().map_or(Ok(Vec::new()), |path| copies::read(path, &options.path))?;
     let files = files::read(&options.path).map_err(|e| format!("{}: {e}", options.path.display()))?;
     let next = Mutex::new(files.iter().enumerate());
@@ -132,11 +151,11 @@ fn grade_all(options: &Options) -> Result<(), String> {
         }
     }
     mark_duplicates(&mut rows);
-    let text = match options.format {
+    let text = match format {
         Format::Json => table::json(&rows),
         Format::Html => table::html(&rows),
         Format::Csv => csv(&rows),
-        Format::Gradebook => gradebook(&rows, &marks),
+        Format::Gradebook => gradebook(&rows, &marks, options)?,
     };
     match &options.output {
         Some(path) => write_file(path, &text),
@@ -144,13 +163,30 @@ fn grade_all(options: &Options) -> Result<(), String> {
     }
 }
 
-/// Formats the gradebook. It has no room for why a result was rejected, so that goes to standard error.
-fn gradebook(rows: &[Row], marks: &[Marks]) -> String {
+/// Formats the gradebook. It has no room for why a result was rejected or a total is empty, so that goes to standard
+/// error. Fails if `--accept` names no row.
+fn gradebook(rows: &[Row], marks: &[Marks], options: &Options) -> Result<String, String> {
     for (file, grade) in rows {
         grade.refused.iter().for_each(|reason| report(&format!("{file:?} was not graded: {reason}")));
     }
-    let results = rows.iter().zip(marks).map(|((file, grade), marks)| Graded { file, grade, marks });
-    Gradebook::new(&results.collect::<Vec<_>>()).csv()
+    let results = rows.iter().zip(marks).map(|((file, grade), marks)| {
+        let result = Graded { file, grade, marks, is_accepted: false };
+        let is_named = options.accept.iter().any(|name| name == result.name());
+        Graded { is_accepted: options.accept_all || is_named, ..result }
+    });
+    let results: Vec<_> = results.collect();
+    let book = Gradebook::new(&results);
+    if let Some(name) = options.accept.iter().find(|name| book.learners.iter().all(|row| row.name != **name))
+    {
+        return Err(format!("--accept: the gradebook has no learner {name:?}"));
+    }
+    let scores = book.learners.iter().flat_map(Learner::scores);
+    for score in scores.filter(|score| score.verification == Verification::Unverified) {
+        let result = results[score.result];
+        let (name, reason) = (result.name(), result.grade.unverified.as_deref().unwrap_or_default());
+        report(&format!("{name:?} has no total without --accept: {:?} is unverified: {reason}", result.file));
+    }
+    Ok(book.csv())
 }
 
 /// Writes the table. Rejected result files are rows of it, not errors.

@@ -1,14 +1,15 @@
 //! The gradebook: a row for each learner, a column for each exercise, and a total.
 //!
 //! ```text
-//!   Learner,Immutable settings (5),Leader failure (6),Total (11),Solutions shown,Look at
-//!   Ann,5,6,11,0,
-//!   Bo,2,,2,0,
-//!   Cy,4,5,9,1,saw a solution
+//!   Learner,Immutable settings (5),Leader failure (6),Total (11),Solutions shown,Look at,Answers,Tries
+//!   Ann,5,6,11,0,,4,19
+//!   Bo,2,,,0,a result is unverified,1,1
+//!   Cy,4,5,9,1,saw a solution,4,4
 //! ```
 //!
-//! A score is the number of goals that were met without their solution having been shown. Names come from untrusted
-//! files. Two that differ only in case or spaces keep a row each, because only the teacher knows who they are.
+//! A score is the number of goals that were met without their solution having been shown. A learner with an unverified
+//! score has no total until the teacher accepts it. Names come from untrusted files. Two that differ only in case or
+//! spaces keep a row each, because only the teacher knows who they are.
 
 pub mod table;
 
@@ -21,6 +22,8 @@ pub struct Graded<'a> {
     pub file: &'a str,
     pub grade: &'a Grade,
     pub marks: &'a Marks,
+    /// Whether the teacher lets it count even if it is unverified.
+    pub is_accepted: bool,
 }
 
 impl<'a> Graded<'a> {
@@ -35,6 +38,24 @@ impl<'a> Graded<'a> {
     fn score(self) -> usize {
         self.grade.goals().0 - self.marks.shown
     }
+
+    fn verification(self) -> Verification {
+        match self.grade.unverified {
+            None => Verification::Verified,
+            Some(_) if self.is_accepted => Verification::Accepted,
+            Some(_) => Verification::Unverified,
+        }
+    }
+}
+
+/// Whether a score can be in a total. Of equal scores, the one with the greatest value counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Verification {
+    /// It cannot; see [`Grade::unverified`].
+    Unverified,
+    /// It is unverified, and the teacher has accepted it.
+    Accepted,
+    Verified,
 }
 
 /// Returns each pair of a renamed copy and a result under the name that it was made for, as indexes into `results`.
@@ -98,8 +119,11 @@ pub struct Score {
     pub met: usize,
     /// Those that were met with it.
     pub shown: usize,
-    /// See [`Grade::unverified`].
-    pub is_unverified: bool,
+    pub verification: Verification,
+    /// The number of questions and values that were answered, correctly or not.
+    pub answers: usize,
+    /// The sum of their [`Marks::tries`].
+    pub tries: usize,
     /// The index of the first goal that is not met.
     pub stopped_at: Option<usize>,
     /// The index of the result among those that the gradebook was made from.
@@ -112,6 +136,8 @@ pub enum Note {
     SawSolution,
     /// A result does not agree with its replay.
     Unverified,
+    /// It does not, and the teacher has accepted it.
+    Accepted,
     /// A result is a renamed copy of this learner's.
     MadeUnder(String),
     /// A result has the commands and the timing of this learner's, and nothing shows which is the copy.
@@ -133,6 +159,7 @@ impl fmt::Display for Note {
         match self {
             Note::SawSolution => f.write_str("saw a solution"),
             Note::Unverified => f.write_str("a result is unverified"),
+            Note::Accepted => f.write_str("an unverified result was accepted"),
             Note::MadeUnder(name) => write!(f, "made under the name {name}"),
             Note::SameInputs(name) => write!(f, "same inputs as {name}"),
             Note::SimilarName(name) => write!(f, "the name resembles {name}"),
@@ -145,13 +172,14 @@ impl fmt::Display for Note {
 }
 
 impl Learner {
-    fn scores(&self) -> impl Iterator<Item = &Score> {
+    /// Lists the cells that have a score.
+    pub fn scores(&self) -> impl Iterator<Item = &Score> {
         self.cells.iter().filter_map(|cell| if let Cell::Scored(score) = cell { Some(score) } else { None })
     }
 
-    /// Returns the number of goals that were met without their solution.
-    pub fn total(&self) -> usize {
-        self.scores().map(|score| score.met).sum()
+    /// Returns the number of goals that were met without their solution, unless a score awaits acceptance.
+    pub fn total(&self) -> Option<usize> {
+        self.scores().map(|score| (score.verification != Verification::Unverified).then_some(score.met)).sum()
     }
 
     fn note(&mut self, note: Note) {
@@ -192,10 +220,11 @@ impl Gradebook {
         self.exercises.iter().map(|exercise| exercise.goals).sum()
     }
 
-    /// Returns the share of all goals that the class has met without their solutions, in percent, rounded down.
-    pub fn percent(&self) -> usize {
-        let met: usize = self.learners.iter().map(Learner::total).sum();
-        (100 * met).checked_div(self.goals() * self.learners.len()).unwrap_or(0)
+    /// Returns the number of learners who have a total, and their share of all goals in percent, rounded down.
+    /// Returns `None` without such a learner, or without goals.
+    pub fn average(&self) -> Option<(usize, usize)> {
+        let totals: Vec<usize> = self.learners.iter().filter_map(Learner::total).collect();
+        Some((totals.len(), (100 * totals.iter().sum::<usize>()).checked_div(self.goals() * totals.len())?))
     }
 
     /// Returns the goal at which the most learners stopped, as its exercise and its index there, with their number.
@@ -217,20 +246,22 @@ impl Gradebook {
         most
     }
 
-    /// Formats it as CSV. An exercise's cell is a number, or is empty if there is no score.
+    /// Formats it as CSV. An exercise's cell and the total are numbers, or are empty if there is none.
     pub fn csv(&self) -> String {
         let mut header = vec!["Learner".to_owned()];
         header
             .extend(self.exercises.iter().map(|Exercise { title, goals, .. }| format!("{title} ({goals})")));
-        header.extend([format!("Total ({})", self.goals()), "Solutions shown".into(), "Look at".into()]);
+        header.push(format!("Total ({})", self.goals()));
+        header.extend(["Solutions shown", "Look at", "Answers", "Tries"].map(String::from));
         let row = |learner: &Learner| {
             let score =
                 |cell: &Cell| if let Cell::Scored(s) = cell { s.met.to_string() } else { String::new() };
-            let shown: usize = learner.scores().map(|score| score.shown).sum();
+            let sum = |field: fn(&Score) -> usize| learner.scores().map(field).sum::<usize>().to_string();
             let notes: Vec<String> = learner.notes.iter().map(Note::to_string).collect();
             let mut cells = vec![learner.name.clone()];
             cells.extend(learner.cells.iter().map(score));
-            cells.extend([learner.total().to_string(), shown.to_string(), notes.join("; ")]);
+            cells.push(learner.total().map(|total| total.to_string()).unwrap_or_default());
+            cells.extend([sum(|s| s.shown), notes.join("; "), sum(|s| s.answers), sum(|s| s.tries)]);
             cells
         };
         [header].into_iter().chain(self.learners.iter().map(row)).map(table::csv_line).collect()
@@ -270,7 +301,7 @@ fn learner(
     let is_blank = |index: usize| is_graded(&index) || is_repeat(index) && !results[index].marks.is_started;
     for exercise in exercises {
         let started = || of(&*exercise.id).filter(is_graded).filter(|index| results[*index].marks.is_started);
-        let rank = |index: &usize| (results[*index].score(), results[*index].grade.unverified.is_none());
+        let rank = |index: &usize| (results[*index].score(), results[*index].verification());
         let Some(index) = started().rev().max_by_key(rank) else {
             learner.cells.push(match of(&exercise.id).map(is_blank).max() {
                 Some(true) => Cell::NotStarted,
@@ -283,13 +314,20 @@ fn learner(
         learner.cells.push(Cell::Scored(Score {
             met: best.score(),
             shown: marks.shown,
-            is_unverified: grade.unverified.is_some(),
+            verification: best.verification(),
+            answers: marks.tries.len(),
+            tries: marks.tries.iter().map(|tries| tries.count).sum(),
             stopped_at: grade.steps.iter().flat_map(|step| &step.goals).position(|met| !met),
             result: index,
         }));
         let notes = [
             grade.steps.iter().any(|step| step.solution).then_some(Note::SawSolution),
-            doubt(index, results, copies),
+            copying(index, results, copies),
+            match best.verification() {
+                Verification::Unverified => Some(Note::Unverified),
+                Verification::Accepted => Some(Note::Accepted),
+                Verification::Verified => None,
+            },
             (started().count() > 1).then_some(Note::SeveralResults),
             exercise.has_versions.then(|| Note::Version(exercise.title.clone(), grade.version.clone())),
         ];
@@ -305,8 +343,8 @@ fn learner(
     learner
 }
 
-/// Returns the most specific reason to doubt that the result with this index is its learner's work.
-fn doubt(index: usize, results: &[Graded], copies: &[(usize, usize)]) -> Option<Note> {
+/// Returns the most specific sign that the result with this index is a copy.
+fn copying(index: usize, results: &[Graded], copies: &[(usize, usize)]) -> Option<Note> {
     let grade = results[index].grade;
     if let Some((_, original)) = copies.iter().find(|(copy, _)| *copy == index) {
         return Some(Note::MadeUnder(results[*original].name().to_owned()));
@@ -314,13 +352,12 @@ fn doubt(index: usize, results: &[Graded], copies: &[(usize, usize)]) -> Option<
     let twin = grade.same_inputs.as_ref().filter(|_| copies.iter().all(|(_, original)| *original != index));
     let twin = twin.and_then(|file| results.iter().find(|other| other.file == file));
     twin.map(|twin| Note::SameInputs(twin.name().to_owned()))
-        .or(grade.unverified.as_ref().map(|_| Note::Unverified))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::teach::Claim;
+    use protocol::teach::{Claim, TryCount};
 
     /// Returns a result in which the first `met` of three goals are met.
     fn result(learner: &str, lesson: &str, met: usize) -> (table::Row, Marks) {
@@ -331,9 +368,14 @@ mod tests {
     }
 
     fn book<const N: usize>(results: [(table::Row, Marks); N]) -> Gradebook {
+        accepting(false, results)
+    }
+
+    fn accepting<const N: usize>(is_accepted: bool, results: [(table::Row, Marks); N]) -> Gradebook {
         let (mut rows, marks): (Vec<_>, Vec<_>) = results.into_iter().unzip();
         table::mark_duplicates(&mut rows);
-        let graded = rows.iter().zip(&marks).map(|((file, grade), marks)| Graded { file, grade, marks });
+        let graded =
+            rows.iter().zip(&marks).map(|((file, grade), marks)| Graded { file, grade, marks, is_accepted });
         Gradebook::new(&graded.collect::<Vec<_>>())
     }
 
@@ -356,14 +398,37 @@ mod tests {
         assert_eq!(
             lines(&book),
             [
-                "Learner,A (3),B (3),Total (6),Solutions shown,Look at",
-                "Bo,0,,0,0,",
-                "Cy,2,1,3,1,saw a solution",
-                "Di,,1,1,0,"
+                "Learner,A (3),B (3),Total (6),Solutions shown,Look at,Answers,Tries",
+                "Bo,0,,0,0,,0,0",
+                "Cy,2,1,3,1,saw a solution,0,0",
+                "Di,,1,1,0,,0,0"
             ]
         );
         assert_eq!([book.learners[0].cells[1], book.learners[2].cells[0]], [Cell::NotStarted, Cell::Missing]);
-        assert_eq!((book.percent(), book.most_stopped_at()), (22, Some((&book.exercises[1], 1, 2))));
+        assert_eq!(book.average(), Some((3, 22)));
+        assert_eq!(book.most_stopped_at(), Some((&book.exercises[1], 1, 2)));
+    }
+
+    #[test]
+    fn an_unverified_score_is_in_no_total_until_it_is_accepted() {
+        let mut results = [result("Ann", "a", 3), result("Bo", "a", 2), result("Bo", "b", 3)];
+        results[1].0.1.unverified = Some("edited".into());
+        let [before, after] = [false, true].map(|is_accepted| accepting(is_accepted, results.clone()));
+        assert_eq!(lines(&before)[1..], ["Ann,3,,3,0,,0,0", "Bo,2,3,,0,a result is unverified,0,0"]);
+        assert_eq!(
+            lines(&after)[1..],
+            ["Ann,3,,3,0,,0,0", "Bo,2,3,5,0,an unverified result was accepted,0,0"]
+        );
+        assert_eq!([before.average(), after.average()], [Some((1, 50)), Some((2, 66))]);
+    }
+
+    #[test]
+    fn tries_do_not_affect_the_score() {
+        let mut results = [result("Ann", "a", 3), result("Bo", "a", 3)];
+        for ((_, marks), count) in results.iter_mut().zip([1, 16]) {
+            marks.tries = vec![TryCount { step: 0, goal: Some(1), count }];
+        }
+        assert_eq!(lines(&book(results))[1..], ["Ann,3,3,0,,1,1", "Bo,3,3,0,,1,16"]);
     }
 
     #[test]
@@ -377,9 +442,9 @@ mod tests {
         assert_eq!(
             lines(&book)[1..],
             [
-                "AnnLee,2,2,0,the name resembles ann lee",
-                "ann lee,1,1,0,the name resembles AnnLee",
-                "Bo,2,2,0,the best of several results counts"
+                "AnnLee,2,2,0,the name resembles ann lee,0,0",
+                "ann lee,1,1,0,the name resembles AnnLee,0,0",
+                "Bo,2,2,0,the best of several results counts,0,0"
             ]
         );
     }
@@ -391,7 +456,7 @@ mod tests {
             (grade.fingerprint, marks.claimed_variant, marks.own_variant) =
                 ("f".into(), "01".into(), own.into());
         }
-        assert_eq!(lines(&book(results))[1..], ["Ann,3,3,0,", "Dee,0,0,0,made under the name Ann"]);
+        assert_eq!(lines(&book(results))[1..], ["Ann,3,3,0,,0,0", "Dee,0,0,0,made under the name Ann,0,0"]);
     }
 
     #[test]
@@ -404,12 +469,15 @@ mod tests {
             ((String::new(), grade), Marks::default()),
             nameless,
         ]);
-        assert_eq!(lines(&book)[1..], ["Ann,1,1,0,", "Bo,,0,0,a result was not graded"]);
+        assert_eq!(lines(&book)[1..], ["Ann,1,1,0,,0,0", "Bo,,0,0,a result was not graded,0,0"]);
     }
 
     #[test]
     fn no_name_or_title_becomes_a_formula() {
         let book = book([result("=1+1", "@a", 1)]);
-        assert_eq!(lines(&book), ["Learner,'@A (3),Total (3),Solutions shown,Look at", "'=1+1,1,1,0,"]);
+        assert_eq!(
+            lines(&book),
+            ["Learner,'@A (3),Total (3),Solutions shown,Look at,Answers,Tries", "'=1+1,1,1,0,,0,0"]
+        );
     }
 }

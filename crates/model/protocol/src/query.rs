@@ -29,7 +29,7 @@ pub use cluster::{
 };
 pub use cluster_types::status::{Host, OutageCause, RaftRole, Standing};
 pub use data_source::{DataSource, Staleness, StoreCopy};
-pub use keys::{Key, KeyRow, Keys, Write};
+pub use keys::{Key, KeyName, KeyRow, Keys, ObjectName, Write};
 pub use overview::{
     Held, Now, Path, ResponseStatus, ShownCommand, StageDetail, StageSpan, TracedRequest, WatchEvent, Writer,
     Written,
@@ -177,6 +177,8 @@ queries! {
     DeletedKeys(DeletedKeysQuery { search: String, at: Option<i64> }) -> backup::DeletedKeys;
     /// The object that a revision wrote or deleted, ready to be applied again.
     OldObject(OldObjectQuery { key: Vec<u8>, revision: i64 }) -> Result<backup::OldObject, backup::ValueError>;
+    /// The `count` keys that were created last, newest first.
+    NewestKeys(NewestKeysQuery { count: u16 }) -> Vec<KeyName>;
 }
 
 /// Filters requests by client.

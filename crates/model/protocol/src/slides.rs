@@ -6,24 +6,27 @@
 //! ```
 //!
 //! The whole run is known before the first slide, and the cluster stands still between two presses. A presentation
-//! therefore goes the same way in every lecture, however long the teacher talks.
+//! therefore goes the same way in every lecture, however long the teacher talks. A [`Slide`] has all that it shows, so
+//! it looks the same from whichever slide it is reached.
 
-use crate::Input;
-use crate::lesson::{Evidence, Line, Selected, TimelinePosition, ViewSelection};
+use crate::lesson::{Line, Part, Selected, Selection, TimelinePosition, ViewSelection};
 use crate::scenario::ScenarioId;
+use crate::{Input, ViewKind};
 use serde::{Deserialize, Serialize};
 
 /// The most rows of snippets that fit below the view, and the widest line that fits beside it, in characters.
 const ROWS_BELOW: usize = 4;
 const COLUMNS_BESIDE: usize = 52;
-/// The characters in a row of the full width.
-const COLUMNS: usize = 120;
+/// The characters in a row of the full width. No line of a snippet has more.
+pub const COLUMNS: usize = 112;
 
 /// What is presented.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Script {
     /// The YAML of an exercise or a lesson.
     Exercise(String),
+    /// A built-in lesson, which ends with the recap of its challenge.
+    Lesson { text: String, challenge: String },
     /// The scenario of an answer, whose notes are in one language. The `summary` is revealed at its end.
     Answer { question: String, summary: String, scenario: String },
     /// An example of the start screen or a scenario of the Raft view. Only the page has its title and description.
@@ -67,12 +70,21 @@ pub struct Slide {
     pub caption: Caption,
     /// The output of commands, and files.
     pub snippets: Vec<Snippet>,
-    /// The views that the press opens, in order. What they leave unsaid stays as on the slide before.
-    pub views: Vec<ViewSelection>,
-    /// What is selected and outlined once the cluster has arrived.
-    pub evidence: Option<Evidence>,
+    pub figure: Figure,
     /// Set if the press did not do what the script expects. The presentation goes on with the next action.
     pub failure: Option<Failure>,
+}
+
+/// The view of a slide, and what is selected in it. It follows the newest command at the slide's position.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Figure {
+    pub kind: ViewKind,
+    /// Its subject and its tab. What this leaves unsaid has its default.
+    pub view: ViewSelection,
+    /// The last of them is outlined, unless there is a `part`.
+    pub selections: Vec<Selection>,
+    /// The part of the view that is outlined.
+    pub part: Option<Part>,
 }
 
 /// The text below the view. Each part can be empty.
@@ -112,7 +124,7 @@ pub enum Failure {
     Move(String),
 }
 
-/// A command with its output, or a part of a file.
+/// A command, with its output if that is the point, or a part of a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Snippet {
     pub source: Source,
@@ -163,7 +175,7 @@ impl Placement {
             let (Source::Command(text) | Source::Running(text) | Source::File(text)) = &snippet.source;
             text.lines().map(|line| line.chars().count())
         });
-        match widths().chain(headings).map(|width| width / COLUMNS + 1).sum() {
+        match widths().count() + headings.map(|width| width / COLUMNS + 1).sum::<usize>() {
             ..=ROWS_BELOW => Placement::Below,
             _ if widths().all(|width| width <= COLUMNS_BESIDE) => Placement::Beside,
             _ => Placement::Instead,

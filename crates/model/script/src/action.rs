@@ -6,6 +6,7 @@ use crate::text::Text;
 use crate::value::{Duration, Name, Number, OneOrMore, Scalar};
 use crate::view::{Target, View};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use std::ops::Not;
 use trace::Phase;
 
@@ -39,6 +40,12 @@ pub struct Action<E = String> {
     /// The instruction. A command, a control or a step can go without.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<Text<E>>,
+    /// What a presentation says in place of `text`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub caption: Option<Text<E>>,
+    /// The view that a presentation opens with the value to enter.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reveal: Option<View<E>>,
     /// Guidance after a try that has not met it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unmet: Option<Text<E>>,
@@ -59,6 +66,9 @@ pub struct Action<E = String> {
     /// The exit status with which it is meant to fail.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub status: Option<Number<1, 128>>,
+    /// The HTTP status code or the name of the gRPC code with which it is meant to fail, such as 422 or OutOfRange.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<Scalar>,
     /// As the editor records them. Any command that sends these counts.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub requests: Vec<Request>,
@@ -83,17 +93,17 @@ pub struct Action<E = String> {
 impl Action {
     /// The field that names each kind of action, and the others that it can have beside [`Action::WORDING`].
     pub const KINDS: [(&str, &[&str]); 7] = [
-        ("run", &["terminal", "fails", "status", "requests", "background", "typed", "cel", "pause"]),
+        ("run", &["terminal", "fails", "status", "code", "requests", "background", "typed", "cel", "pause"]),
         ("control", &["cel", "pause"]),
         ("step", &[]),
         ("find", &["wrong"]),
-        ("enter", &["wrong"]),
+        ("enter", &["wrong", "reveal"]),
         ("wait", &[]),
         ("goal", &["solution", "taps"]),
     ];
 
     /// The fields of every action. None of them affects a grade.
-    pub const WORDING: [&str; 4] = ["text", "unmet", "hints", "stage"];
+    pub const WORDING: [&str; 5] = ["text", "caption", "unmet", "hints", "stage"];
 }
 
 #[cfg(test)]
@@ -156,4 +166,7 @@ pub struct Goal<E = String> {
     pub now: Option<Text<E>>,
     /// The view that shows it.
     pub show: Option<View<E>>,
+    /// The `kind` and the fields of the editor's form that wrote the expression. Only the editor reads it.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub form: BTreeMap<String, Scalar>,
 }

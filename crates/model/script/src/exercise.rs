@@ -100,6 +100,9 @@ pub struct ExerciseStep<E = String> {
     /// The instructions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<Text<E>>,
+    /// What a presentation says in place of `text`, and of the instructions of the actions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub caption: Option<Text<E>>,
     /// The view to open when the step starts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stage: Option<View<E>>,

@@ -63,6 +63,9 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     }
     out.extend(v.teach.map(|tab| ("teach", tab.id().to_owned())));
     out.extend(v.learn.as_ref().map(|page| ("learn", page.param().to_owned())));
+    out.extend(
+        s.slides.place().filter(|_| v.frame.presenting).map(|index| ("slide", (index + 1).to_string())),
+    );
     // Whoever opens the URL of Learn, a replay or a preview must not start the lesson or scenario behind it.
     if !v.shows_view() || s.kind.is_for_teacher() {
         return out;

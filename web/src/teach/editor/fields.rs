@@ -1,11 +1,13 @@
 //! The form's controls. Each shows the value at a path of the draft, and writes it back.
 
+use protocol::query::KeyName;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::problems::{self, Located};
 use crate::components::text_field::TextField;
 use crate::host::exercise::{Draft, Exercise, Tools};
+use crate::state::ptr::Ptr;
 use crate::state::teach::edits::{self, Document};
 use crate::ui::{Icon, icon, typed};
 use i18n::{Msg, T, msg, say, vars};
@@ -19,6 +21,8 @@ pub struct Form {
     /// Receives the draft's new text.
     pub edit: Callback<String>,
     pub problems: Located,
+    /// The newest keys of the preview's cluster, once they are known.
+    pub keys: Option<Ptr<Vec<KeyName>>>,
 }
 
 /// What a text field holds.
@@ -28,6 +32,8 @@ pub enum Kind {
     /// Text that is removed from the draft when it is empty.
     Optional,
     Code,
+    /// Code that is removed from the draft when it is empty.
+    OptionalCode,
     /// The command of an action.
     Command,
 }
@@ -64,7 +70,8 @@ impl Form {
     fn input(&self, label: Option<String>, path: &str, kind: Kind) -> Html {
         let (value, target) = (self.exercise.get(path), path.to_owned());
         // Emptying one translation must not remove the others.
-        let optional = kind == Kind::Optional && !self.exercise.is_translated(path);
+        let optional =
+            matches!(kind, Kind::Optional | Kind::OptionalCode) && !self.exercise.is_translated(path);
         let oninput = self.on(move |form, e: InputEvent| match typed(&e) {
             text if text.is_empty() && optional => form.exercise.remove(&target),
             text if kind == Kind::Command => form.change(|draft| {
@@ -73,7 +80,7 @@ impl Form {
             }),
             text => form.exercise.set(&target, text),
         });
-        let code = matches!(kind, Kind::Code | Kind::Command);
+        let code = matches!(kind, Kind::Code | Kind::OptionalCode | Kind::Command);
         let rows = value.split('\n').map(|line| line.len() / 60 + 1).sum::<usize>().min(8);
         html! {
             <TextField is_prose={!code}>
@@ -123,10 +130,10 @@ impl Form {
         let (checked, target) = (self.exercise.get(path) == "true", path.to_owned());
         let onchange = self.on(move |form, _: Event| {
             form.change(|draft| {
-                target
-                    .strip_suffix(".fails")
-                    .into_iter()
-                    .for_each(|action| edits::forget_outcome(draft, action));
+                if let Some(action) = target.strip_suffix(".fails") {
+                    edits::forget_outcome(draft, action);
+                    draft.remove(&format!("{action}.code"));
+                }
                 if checked { draft.remove(&target) } else { draft.set(&target, true) }
             })
         });

@@ -220,7 +220,15 @@ fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
                 } else {
                     { form.text(t.s(msg::EXERCISE_TYPE), &field("run"), Kind::Command) }
                     { form.checkbox(t.s(msg::EXERCISE_FAILS), &field("fails")) }
-                    <p class="label" data-cell="judged">{ judged }</p>
+                    if form.exercise.get(&field("fails")) == "true" {
+                        { form.text(t.s(msg::EXERCISE_CODE), &field("code"), Kind::OptionalCode) }
+                    }
+                    <p
+                        class="label"
+                        data-cell="judged"
+                    >
+                        { judged }
+                    </p>
                 }
                 { form.problems(&path) }
             </li>

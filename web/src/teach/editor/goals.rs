@@ -1,6 +1,6 @@
 //! A step's goals with their live state, its keep conditions, and the list of common goals that writes their CEL.
 
-use i18n::{Msg, msg, say};
+use i18n::{Msg, T, msg, say};
 use protocol::lesson::{Action, ActionKind, ActionStatus};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::fields::{Form, Kind, focus};
 use crate::components::text_field::TextField;
 use crate::state::teach::edits::{self, Document};
-use crate::state::teach::goal_presets::{PRESETS, Parameter};
+use crate::state::teach::goal_presets::{Offer, PRESETS, Parameter, Preset};
 use crate::ui::{Icon, icon, typed};
 
 /// Renders the goals of the step with this index. `evaluated` is empty while the preview is behind the draft.
@@ -20,7 +20,7 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
         let (path, name) = (format!("{list}.{index}"), say!(t, msg::EXERCISE_GOAL, n = index + 1));
         let (text, cel, live) = (format!("{path}.text"), format!("{path}.cel"), evaluated.get(index));
         let (value, now) = (format!("{path}.enter"), format!("{path}.now"));
-        let problems = form.problems(&path);
+        let (problems, parameters) = (form.problems(&path), parameters(form, &path));
         html! {
             <li
                 class="tile exercise-goal"
@@ -30,6 +30,7 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                     { form.text(&name, &text, Kind::Text) }
                     { form.remove(&name, move |form| form.exercise.remove(&path)) }
                 </div>
+                { parameters }
                 if form.exercise.is_scalar(&value) {
                     { form.text(t.s(msg::EXERCISE_GOAL_VALUE), &value, Kind::Code) }
                 } else {
@@ -68,7 +69,10 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                 form={form.clone()}
                 {step}
             />
-            <div>{ append(form, "add-value", msg::EXERCISE_GOAL_VALUE_ADD, list.clone(), "enter") }</div>
+            <div class="row wrap">
+                { append(form, "add-condition", msg::EXERCISE_GOAL_CEL_ADD, list.clone(), "cel") }
+                { append(form, "add-value", msg::EXERCISE_GOAL_VALUE_ADD, list.clone(), "enter") }
+            </div>
             if !is_whole { { form.checkbox(t.s(msg::EXERCISE_CHALLENGE_STEP), &own) } }
         </>
     }
@@ -122,80 +126,28 @@ struct Props {
 #[component(Picker)]
 fn picker(Props { form, step }: &Props) -> Html {
     let (t, step) = (form.t, *step);
-    // The index of the chosen preset, and the values of its parameters.
-    let chosen = use_state(|| None::<(usize, Vec<String>)>);
-    use_effect_with(chosen.as_ref().map(|(index, _)| *index), |_| crate::dom::reveal("[data-do=add-goal]"));
+    let chosen = use_state(|| None::<&'static Preset>);
+    let current = chosen.map_or("", |preset| preset.id);
+    use_effect_with(current, |_| crate::dom::reveal("[data-do=add-goal]"));
     let setter = chosen.setter();
     let onchange = move |e: Event| {
         let id = e.target_unchecked_into::<HtmlSelectElement>().value();
-        let examples = |index: usize| {
-            PRESETS[index].parameters.iter().map(|parameter| parameter.example.to_owned()).collect()
-        };
-        setter.set(PRESETS.iter().position(|preset| preset.id == id).map(|index| (index, examples(index))));
+        setter.set(PRESETS.iter().find(|preset| preset.id == id));
     };
-    let current = chosen.as_ref().map_or("", |(index, _)| PRESETS[*index].id);
-    let option = |id: &'static str, label: &str| {
-        html! {
-            <option key={format!("{id}-{}", id == current)} value={id} selected={id == current}>
-                { label }
-            </option>
-        }
-    };
-    let presets = PRESETS.iter().map(|preset| option(preset.id, t.s(preset.label)));
-    let options = std::iter::once(option("", t.s(msg::EXERCISE_GOAL_CHOOSE))).chain(presets);
-    let details = (*chosen).clone().map(|(index, values)| {
-        let preset = &PRESETS[index];
-        let parameter = |(n, Parameter { name, label, choices, .. }): (usize, &Parameter)| {
-            let (setter, all) = (chosen.setter(), values.clone());
-            let set = Callback::from(move |value| {
-                let mut values = all.clone();
-                values[n] = value;
-                setter.set(Some((index, values)));
-            });
-            html! {
-                <label class="field" key={format!("{index}-{n}")}>
-                    <span>{ t.s(*label) }</span>
-                    if choices.is_empty() {
-                        <TextField>
-                            <input
-                                class="mono"
-                                data-parameter={*name}
-                                value={values[n].clone()}
-                                oninput={set.reform(|e: InputEvent| typed(&e))}
-                            />
-                        </TextField>
-                    } else {
-                        <select
-                            autocomplete="off"
-                            class="pick"
-                            data-parameter={*name}
-                            onchange={set.reform(|e: Event| e.target_unchecked_into::<HtmlSelectElement>().value())}
-                        >
-                            for (value, label) in choices.iter() {
-                                <option value={*value} selected={*value == values[n]}>{ t.s(*label) }</option>
-                            }
-                        </select>
-                    }
-                </label>
-            }
-        };
-        let parameters: Html = preset.parameters.iter().enumerate().map(parameter).collect();
+    let presets = PRESETS.iter().map(|preset| (preset.id, preset.label));
+    let add = chosen.map(|preset| {
         let setter = chosen.setter();
-        let add = move |form: &Form| {
+        form.button("add-goal", t.s(msg::EXERCISE_GOAL_ADD), move |form| {
             setter.set(None);
             let list = format!("steps.{step}.goals");
-            focus(format!("[data-field='{list}.{}.text']", form.exercise.count(&list)));
-            form.change(|draft| edits::add_goal(draft, t, step, preset, &values))
-        };
-        html! {
-            <>
-                <div class="field-row">{ parameters }</div>
-                <div>{ form.button("add-goal", t.s(msg::EXERCISE_GOAL_ADD), add) }</div>
-            </>
-        }
+            let first =
+                preset.parameters.first().map_or("text".into(), |first| format!("form.{}", first.name));
+            focus(format!("[data-field='{list}.{}.{first}']", form.exercise.count(&list)));
+            form.change(|draft| edits::add_goal(draft, t, step, preset))
+        })
     });
     html! {
-        <div class="goal-picker">
+        <div class="goal-picker row wrap">
             <select
                 autocomplete="off"
                 class="pick"
@@ -203,9 +155,66 @@ fn picker(Props { form, step }: &Props) -> Html {
                 aria-label={t.s(msg::EXERCISE_GOAL_CHOOSE)}
                 {onchange}
             >
-                { for options }
+                { options(t, std::iter::once(("", msg::EXERCISE_GOAL_CHOOSE)).chain(presets), current) }
             </select>
-            { details }
+            { add }
         </div>
     }
+}
+
+/// Renders the options of a list. A browser ignores `selected` on one that was chosen before, so that one is replaced.
+fn options(t: T, all: impl Iterator<Item = (&'static str, Msg)>, current: &str) -> Html {
+    all.map(|(value, label)| {
+        let selected = value == current;
+        html! { <option key={format!("{value}-{selected}")} {value} {selected}>{ t.s(label) }</option> }
+    })
+    .collect()
+}
+
+/// Renders the form of the goal at this path, if it has one.
+fn parameters(form: &Form, goal: &str) -> Option<Html> {
+    let (t, filled) = (form.t, edits::goal_form(&form.draft(), goal)?);
+    let keys = form.keys.as_ref().map_or(&[][..], |keys| keys.as_slice());
+    let parameter = |(index, Parameter { name, label, offer, .. }): (usize, &Parameter)| {
+        let (path, value) = (format!("{goal}.form.{name}"), filled.values[index].clone());
+        let (goal, before) = (goal.to_owned(), filled.clone());
+        let set = form.on(move |form, value: String| {
+            form.change(|draft| edits::fill_goal(draft, t, &goal, before.clone(), index, value))
+        });
+        let (list, suggestions) = (format!("{path}.offers"), filled.suggestions(*offer, keys));
+        let example = if let Offer::Example(example) = offer { Some(*example) } else { None };
+        html! {
+            <label class="field" key={*name}>
+                <span>{ t.s(*label) }</span>
+                if let Offer::Choices(choices) = offer {
+                    <select
+                        autocomplete="off"
+                        class="pick"
+                        data-field={path}
+                        onchange={set.reform(|e: Event| e.target_unchecked_into::<HtmlSelectElement>().value())}
+                    >
+                        { options(t, choices.iter().copied(), &value) }
+                    </select>
+                } else {
+                    <TextField>
+                        <input
+                            class="mono"
+                            data-field={path}
+                            list={example.is_none().then(|| list.clone())}
+                            placeholder={example}
+                            {value}
+                            oninput={set.reform(|e: InputEvent| typed(&e))}
+                        />
+                    </TextField>
+                    <datalist id={list}>
+                        for value in suggestions { <option key={value} value={value.to_owned()} /> }
+                    </datalist>
+                }
+            </label>
+        }
+    };
+    let fields: Html = filled.preset.parameters.iter().enumerate().map(parameter).collect();
+    Some(html! {
+        <div class="field-row goal-form" role="group" aria-label={t.s(filled.preset.label)}>{ fields }</div>
+    })
 }

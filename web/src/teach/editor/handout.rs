@@ -14,6 +14,7 @@ use crate::effects::drafts::Drafts;
 use crate::host;
 use crate::host::exercise::Tools;
 use crate::links::{self, presentation_embed_code};
+use crate::state::learn::course::Course;
 use crate::state::page::{EditorIntent, FileIntent};
 use crate::state::ptr::Ptr;
 use crate::state::teach::editor::Editor;
@@ -21,7 +22,7 @@ use crate::state::teach::library::LibraryChange;
 use crate::state::teach::links::is_loopback;
 use crate::state::teach::names::file_name;
 use crate::ui::Ui;
-use i18n::{T, msg, num, say};
+use i18n::{Msg, T, msg, num, say, terms};
 
 /// Mail and chat programs may cut a link with more characters than this.
 const LONG_LINK: usize = 8000;
@@ -131,6 +132,17 @@ pub(super) fn handout(
         };
         own.chain(resources.lessons.iter().map(|text| (text, false))).map(item).collect::<Vec<_>>()
     });
+    // The name of each group, and the indexes of its items. The course is in the order that a new learner sees.
+    let groups = use_memo((), |()| {
+        let (own, course) =
+            (drafts.list.len(), Course { built_in: resources.lessons.clone(), ..Course::default() });
+        let mut groups: Vec<(Msg, Vec<usize>)> = vec![(msg::EXERCISE_DRAFTS, (0..own).collect())];
+        for (track, files) in course.sections() {
+            let name = track.map_or(msg::COURSE_ESSENTIALS, terms::track);
+            groups.push((name, files.iter().map(|file| own + file).collect()));
+        }
+        groups
+    });
     let choice = use_state(|| Choice { items: vec![drafts.open], solutions: false, hints: true });
     // The choice that was submitted last, and its outcome once there is one.
     let submitted = use_state(|| None::<(Choice, Option<Result<Rc<Assignment>, Refusal>>)>);
@@ -198,11 +210,11 @@ pub(super) fn handout(
         };
         checkbox(item.id.clone(), label, position.is_some(), toggled)
     };
-    let group = |label, is_draft| {
+    let group = |(name, indexes): &(Msg, Vec<usize>)| {
         html! {
             <fieldset>
-                <legend>{ t.s(label) }</legend>
-                { for items.iter().enumerate().filter(|(_, item)| item.is_draft == is_draft).map(item) }
+                <legend>{ t.s(*name) }</legend>
+                { for indexes.iter().map(|index| item((*index, &items[*index]))) }
             </fieldset>
         }
     };
@@ -231,10 +243,7 @@ pub(super) fn handout(
                 />
             } else {
                 <p class="ink2">{ t.s(msg::HANDOUT_CHOOSE) }</p>
-                <div class="tile handout-items scroll">
-                    { group(msg::EXERCISE_DRAFTS, true) }
-                    { group(msg::EXERCISE_BUILT_IN, false) }
-                </div>
+                <div class="tile handout-items scroll">{ for groups.iter().map(group) }</div>
                 { checkbox("with-hints".into(), t.s(msg::HANDOUT_HINTS).into(), choice.hints, toggled_hints) }
                 { checkbox("with-solutions".into(), solutions_label, choice.solutions, toggled_solutions) }
                 if let Some(Some(Err((sentence, reason)))) = outcome {

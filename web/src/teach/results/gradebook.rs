@@ -1,6 +1,6 @@
 //! The gradebook: a row for each learner, and a column for each exercise.
 
-use gradebook::{Cell, Gradebook, Learner, Note};
+use gradebook::{Cell, Gradebook, Learner, Note, Verification};
 use i18n::{T, msg, say};
 use yew::prelude::*;
 
@@ -11,6 +11,7 @@ fn note(t: T, note: &Note) -> String {
     match note {
         Note::SawSolution => t.s(msg::GRADEBOOK_NOTE_SOLUTION).into(),
         Note::Unverified => t.s(msg::GRADEBOOK_NOTE_UNVERIFIED).into(),
+        Note::Accepted => t.s(msg::GRADEBOOK_NOTE_ACCEPTED).into(),
         Note::MadeUnder(name) => say!(t, msg::GRADEBOOK_NOTE_RENAMED, name),
         Note::SameInputs(name) => say!(t, msg::GRADEBOOK_NOTE_COPY, name),
         Note::SimilarName(name) => say!(t, msg::GRADEBOOK_NOTE_SIMILAR, name),
@@ -37,8 +38,13 @@ fn cell(t: T, cell: &Cell) -> Html {
                             { say!(t, msg::GRADEBOOK_SHOWN, n = score.shown) }
                         </span>
                     }
-                    if score.is_unverified {
+                    if score.verification != Verification::Verified {
                         <span class="warn">{ " " }{ t.s(msg::RESULTS_UNVERIFIED) }</span>
+                    }
+                    if score.tries > score.answers {
+                        <div class="label">
+                            { say!(t, msg::GRADEBOOK_TRIES, n = score.answers, tries = score.tries) }
+                        </div>
                     }
                 </td>
             };
@@ -47,14 +53,32 @@ fn cell(t: T, cell: &Cell) -> Html {
     html! { <td {class}>{ t.s(text) }</td> }
 }
 
+/// Renders the checkbox that accepts a learner's unverified results, if there are any.
+fn acceptance(props: &Props, learner: &Learner, entries: &[Entry]) -> Option<Html> {
+    let digests: Vec<_> =
+        learner.scores().filter_map(|score| entries[score.result].marks.digest.clone()).collect();
+    if digests.is_empty() {
+        return None;
+    }
+    let (t, dispatcher, checked) = (props.ui.t, props.ui.dispatcher.clone(), learner.total().is_some());
+    let label = say!(t, msg::GRADEBOOK_ACCEPT_LABEL, name = learner.name);
+    let onchange = move |_| dispatcher.dispatch(ResultsAction::Accept(digests.clone(), !checked));
+    Some(html! {
+        <label class="row screen-only">
+            <input type="checkbox" data-do="accept" aria-label={label} {checked} {onchange} />
+            { t.s(msg::GRADEBOOK_ACCEPT) }
+        </label>
+    })
+}
+
 /// Renders the summary and the table. A click on a score opens its result, which is one of `entries`.
 pub fn render(props: &Props, book: &Gradebook, entries: &std::rc::Rc<Vec<Entry>>) -> Html {
-    let (t, dispatcher, entries) = (props.ui.t, props.ui.dispatcher.clone(), entries.clone());
+    let (t, dispatcher, opened) = (props.ui.t, props.ui.dispatcher.clone(), entries.clone());
     let onclick = move |click: MouseEvent| {
         let index =
             click.target_dyn_into::<web_sys::Element>().and_then(|e| e.get_attribute("value")?.parse().ok());
         if let Some(Entry { id, replay: Some((replay, _)), .. }) =
-            index.and_then(|index: usize| entries.get(index))
+            index.and_then(|index: usize| opened.get(index))
         {
             dispatcher.dispatch(ResultsAction::Show(
                 replay.outline.about.id.clone(),
@@ -70,7 +94,7 @@ pub fn render(props: &Props, book: &Gradebook, entries: &std::rc::Rc<Vec<Entry>>
             <tr>
                 <th scope="row" title={learner.name.clone()}><bdi>{ &learner.name }</bdi></th>
                 { for learner.cells.iter().map(|each| cell(t, each)) }
-                <td class="sum">{ learner.total() }</td>
+                <td><span class="sum">{ learner.total() }</span>{ acceptance(props, learner, entries) }</td>
                 <td class="warn notes">{ notes.join(" · ") }</td>
             </tr>
         }
@@ -78,7 +102,9 @@ pub fn render(props: &Props, book: &Gradebook, entries: &std::rc::Rc<Vec<Entry>>
     html! {
         <>
             <p class="gradebook-summary">
-                <b>{ say!(t, msg::GRADEBOOK_SUMMARY, n = book.learners.len(), percent = book.percent()) }</b>
+                if let Some((n, percent)) = book.average() {
+                    <b>{ say!(t, msg::GRADEBOOK_SUMMARY, n, percent) }</b>
+                }
                 if let Some((exercise, goal, n)) = book.most_stopped_at() {
                     { " " }
                     { say!(t, msg::GRADEBOOK_STOPPED, goal = goal + 1, n, title = exercise.title) }

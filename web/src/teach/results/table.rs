@@ -8,6 +8,11 @@ use crate::state::teach::class::Class;
 use crate::state::teach::results::{Entry, ResultsAction};
 use i18n::{Msg, T, msg, say, vars};
 
+/// Renders the number of [tries](Entry::tries), if there were several.
+fn tries(t: T, n: usize) -> Html {
+    html! { if n > 1 { { " " }<span class="label">{ say!(t, msg::RESULTS_TRIES, n) }</span> } }
+}
+
 /// Renders whether a goal was met. The step's hints are noted at its last goal.
 pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
     let claim = &entry.grade.steps[step];
@@ -27,6 +32,7 @@ pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
             } else {
                 <span class="dim-text screen-only">{ t.s(msg::RESULTS_UNREACHED) }</span>
             }
+            { tries(t, entry.tries(step, Some(goal))) }
             if last && claim.solution {
                 { " " }
                 <span class="label">{ t.s(msg::RESULTS_SOLUTION) }</span>
@@ -38,9 +44,9 @@ pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
     }
 }
 
-/// Renders a learner's first answer to a step's question.
+/// Renders a learner's first answer to a step's question, and the tries.
 pub fn choice(t: T, class: &Class, entry: &Entry, step: usize) -> Html {
-    match entry.grade.steps[step].choice {
+    let first = match entry.grade.steps[step].choice {
         None => {
             html! {
                 <span class="dim-text">
@@ -53,7 +59,8 @@ pub fn choice(t: T, class: &Class, entry: &Entry, step: usize) -> Html {
             html! { <span class="ok">{ "✓ " }{ letter(option) }</span> }
         }
         Some(option) => html! { <span class="bad">{ "✕ " }{ letter(option) }</span> },
-    }
+    };
+    html! { <>{ first }{ tries(t, entry.tries(step, None)) }</> }
 }
 
 /// On a narrow screen the goals and answers are in a row below the selected learner, not in columns.

@@ -91,9 +91,13 @@ impl Outline {
 /// Tracks what is open and selected in the layer with this index. The selection follows the pinned field.
 #[hook]
 pub fn use_outline(ui: &Ui, shown: Option<(Ptr<Value>, usize)>, flipped: Option<u32>) -> Option<Outline> {
-    let (highlight, saved) = (use_highlight(), use_state_eq(|| None::<((String, usize), Folding)>));
+    let (highlight, saved) =
+        (use_highlight(), use_state_eq(|| None::<((String, usize, Option<usize>), Folding)>));
     let nodes = shown.as_ref().map_or(&[][..], |(value, index)| &value.layers[*index].outline);
-    let owner = shown.as_ref().map(|(value, index)| (value.title.clone(), *index)).unwrap_or_default();
+    let owner = shown
+        .as_ref()
+        .map(|(value, index)| (value.title.clone(), *index, ui.parts.slide))
+        .unwrap_or_default();
     let folding = match &*saved {
         Some((of, folding)) if *of == owner => folding.clone(),
         _ => Folding::showing(nodes, highlight.default.as_deref()),

@@ -45,14 +45,16 @@ pub fn simple_picture(Props { ui, session, selection, step }: &Props) -> Html {
     let query = || PictureQuery { key: selection.key.clone().into(), field: selection.field.clone() };
     let lists = selection.tab.is_listing();
     let values = use_query((!lists && !selection.field.is_empty()).then(query)).found();
-    // A write to the listed keys, or another step, returns the cursor to the present.
+    // A write to the listed keys, or another step, returns the cursor to where the picture opens.
     let cursor = use_state(|| None);
     let PictureSelection { key: prefix, field, cache, .. } = selection.clone();
     let listed = use_query(lists.then(|| ListingQuery { prefix, field, at: *cursor, cache }));
     let listing = listed.found();
     let (move_to, newest) =
         (cursor.setter(), listing.as_ref().and_then(|listing| listing.stops.last().copied()));
-    use_effect_with((*step, selection.clone(), newest), move |_| move_to.set(None));
+    use_effect_with((*step, selection.clone(), newest), move |(_, selection, _)| {
+        move_to.set(selection.revision)
+    });
     let (note, content) = match tab {
         OverviewTab::Phases => (state, members(ui, session, &|m| copy_note(t, network, m))),
         OverviewTab::Copies | OverviewTab::Election => {

@@ -50,6 +50,8 @@ pub struct ActionState {
     pub(crate) selected: Option<Selection>,
     /// The value that met it.
     pub(crate) entered: Option<String>,
+    /// The values that did not, oldest first.
+    pub(crate) wrong_values: Vec<String>,
     /// The index in [`ActionSpec::mistakes`] of the last answer, if it is one of them.
     pub(crate) mistake: Option<usize>,
     /// The position before the input that began it: Play for a wait, and otherwise the first after its turn came.
@@ -91,6 +93,12 @@ impl OfferedCommand {
         has_failed(command) == self.fails
             && self.status.is_none_or(|status| command.status == Some(status))
             && sent_requests::repeats_errors(sent, &self.requests)
+            && self.accepts_code(sent)
+    }
+
+    /// Reports whether a command that has sent these requests got the expected `code`, if there is one.
+    pub fn accepts_code(&self, sent: &[SentRequest]) -> bool {
+        self.code.as_deref().is_none_or(|code| sent_requests::error_code(sent) == Some(code))
     }
 }
 
@@ -182,6 +190,7 @@ impl ActionState {
             |command: &CommandRecord| line.as_ref().is_ok_and(|line| is_command_of(line, command));
         let is_respelled = |command: &CommandRecord, sent: &[SentRequest]| {
             sent_requests::includes(sent, &run.requests)
+                && run.accepts_code(sent)
                 && run.variables.iter().all(|value| command.line.contains(value))
         };
         let is_running = |command: &CommandRecord| {
@@ -261,7 +270,8 @@ impl ActionState {
             matches!(mistake, Mistake::Enter(wrong) if values(wrong, scope).is_ok_and(|wrong| is_in(&wrong)))
         });
         self.miss = (!self.met).then(|| Miss::Entered(text.clone()));
-        self.entered = self.met.then_some(text);
+        self.entered = self.met.then(|| text.clone());
+        self.wrong_values.extend((!self.met).then_some(text));
     }
 }
 

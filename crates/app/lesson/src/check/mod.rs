@@ -1,6 +1,7 @@
 //! Validates a lesson file by playing its actions, its solution, its alternatives, its wrong answers and some variants.
 
 mod offer;
+mod placeholders;
 mod slips;
 pub mod vocabulary;
 
@@ -11,8 +12,8 @@ use crate::format::variables::{Kind, Variable, Variant};
 use crate::format::{Branch, Lesson, Obstacle, StepSpec};
 use crate::grade::replay::Replayer;
 use crate::lesson_session::LessonSession;
-use crate::player::Player;
 use crate::player::pace::{FIRST_READING, Pace, READING};
+use crate::player::{Player, is_broken};
 use indexmap::IndexSet;
 use offer::{Finding, stuck};
 use protocol::lesson::Lang;
@@ -46,8 +47,10 @@ pub fn check_solutions(text: &str, rules: Rules) -> Vec<Problem> {
 fn check_to(depth: Depth, text: &str, rules: Rules) -> Vec<Problem> {
     let documents = Some(exercises(text)).filter(|all| !all.is_empty()).unwrap_or(vec![(0, text)]);
     let check = |(lines_before, text): (usize, &str)| {
-        let problems =
+        let mut problems =
             Lesson::parse_with(text, rules).map_or_else(|errors| errors, |l| play(&l, text, rules, depth));
+        problems.extend(placeholders::check(text));
+        problems.sort_by_key(|problem| problem.line);
         problems
             .into_iter()
             .map(move |problem| Problem { line: problem.line + lines_before as u32, ..problem })
@@ -69,8 +72,10 @@ fn play(lesson: &Lesson, text: &str, rules: Rules, depth: Depth) -> Vec<Problem>
     }
     let mut idle_goals = BTreeSet::new();
     let is_solved = play_steps(lesson, &mut player, &mut idle_goals, &problems);
-    if is_solved {
+    if is_done(&player.engine) {
         check_references(lesson, &player, &problems);
+    }
+    if is_solved {
         slips::check_echo(text, &player, &problems);
     }
     let is_full_strict = rules == Rules::Strict && depth == Depth::Full;
@@ -192,8 +197,10 @@ fn goals_met(lesson: &Lesson, player: &Player, step: usize) -> Vec<(usize, usize
     goals.enumerate().filter(|(_, goal)| goal.met).map(|(goal, _)| (step, goal)).collect()
 }
 
-/// Plays the steps as far as they can be solved, and collects the `goals` that are met before their step's moves.
-/// Returns whether the lesson is then done.
+/// Plays the steps, and collects the `goals` that are met before their step's moves. Returns whether all were solved.
+///
+/// A step that does not work is skipped, so that the problems of later ones are found too. A slow reader stops at the
+/// first problem, because the pause that caused it has also spoiled the rest.
 fn play_steps(
     lesson: &Lesson,
     player: &mut Player,
@@ -205,6 +212,7 @@ fn play_steps(
         let kind = if pace == Pace::Quick { kind } else { ProblemKind::NeedsHaste };
         problems.add(&path, pace.describe(lesson.has_challenge(), &message), kind)
     };
+    let mut is_solved = true;
     for (index, step) in lesson.steps.iter().enumerate() {
         offer::check_start(index, player).map_err(Finding::from).unwrap_or_else(report);
         if step.is_challenge {
@@ -212,68 +220,82 @@ fn play_steps(
             player.pause(if is_first { FIRST_READING } else { READING });
         }
         idle_goals.extend(goals_met(lesson, player, index));
-        let played = play_solution(step, index, player, problems);
+        let findings = play_solution(step, index, player, problems);
         if step.solution.is_empty() && step.ordered == 0 {
             let is_idle = |(_, goal): &(usize, usize)| step.actions[*goal].kind != action::Kind::Enter;
             idle_goals.extend(goals_met(lesson, player, index).into_iter().filter(is_idle));
         }
-        match played {
-            Ok(()) => {}
-            Err(Finding { path, kind: ProblemKind::NoSolution, message }) if lesson.hides_solutions => {
-                problems.warn(&path, Warning::SolutionHidden, message);
-                return false;
-            }
-            Err(finding) => {
-                report(finding);
-                return false;
-            }
+        if findings.is_empty() {
+            offer::check_result(player, index, problems.is_strict())
+                .map_err(Finding::from)
+                .unwrap_or_else(report);
         }
-        offer::check_result(player, index, problems.is_strict())
-            .map_err(Finding::from)
-            .unwrap_or_else(report);
+        for finding in findings {
+            if finding.kind == ProblemKind::NoSolution && lesson.hides_solutions {
+                let message = "is missing, so this step and later ones were not played";
+                problems.warn(&finding.path, Warning::SolutionHidden, message);
+                return false;
+            }
+            report(finding);
+            if pace != Pace::Quick {
+                return false;
+            }
+            is_solved = false;
+        }
+        while player.is_at(index) {
+            player.engine.skip();
+        }
     }
-    true
+    is_solved
 }
 
-/// Plays the actions and the solution of the step with this index. Fails unless the step then ends.
-fn play_solution(
-    step: &StepSpec,
-    index: usize,
-    player: &mut Player,
-    problems: &Diagnostics,
-) -> Result<(), Finding> {
-    let at = |field: &str| format!("steps[{index}].{field}");
-    if !step.solution_is_whole {
-        offer::play_step(step, index, player, problems)?;
+/// Plays the actions and the solution of the step with this index, and returns what does not work.
+fn play_solution(step: &StepSpec, index: usize, player: &mut Player, problems: &Diagnostics) -> Vec<Finding> {
+    let mut findings =
+        if step.solution_is_whole { Vec::new() } else { offer::play_step(step, index, player, problems) };
+    let is_held_up = !findings.is_empty() && is_broken(&player.engine);
+    if !is_held_up && (player.is_at(index) || step.solution_is_whole) {
+        match player.play_step(index, &step.solution) {
+            Ok(_) => findings.extend(obstacles(index, player)),
+            Err(reason) => findings.push((format!("steps[{index}].solution"), reason).into()),
+        }
     }
-    if player.is_at(index) || step.solution_is_whole {
-        player.play_step(index, &step.solution).map_err(|reason| (at("solution"), reason))?;
-    }
+    findings
+}
+
+/// Returns what keeps the step with this index from ending after its solution. It is empty if the step has ended.
+fn obstacles(index: usize, player: &Player) -> Vec<Finding> {
     let current = player.engine.attempt().and_then(|attempt| attempt.current());
-    let Some((_, state)) = current.filter(|_| player.is_at(index)) else { return Ok(()) };
-    let reason = offer::reason_unmet(player);
-    let (path, kind, message) =
-        match (state.keep.iter().position(|keep| keep.is_broken()), state.next_action()) {
-            (Some(n), _) => {
-                (at(&format!("keep[{n}]")), ProblemKind::Broken, format!("after the solution, {reason}"))
-            }
-            (None, None) => (at("solution"), ProblemKind::Other, format!("does not end the step: {reason}")),
-            (None, Some(n)) if step.solution.is_empty() && step.actions[n].kind != action::Kind::Enter => {
-                let message = "is missing, so this step and later ones were not played";
-                (at("solution"), ProblemKind::NoSolution, message.to_owned())
-            }
-            (None, Some(n)) => {
-                let field = if n < step.ordered {
-                    format!("actions[{n}]")
-                } else {
-                    format!("goals[{}]", n - step.ordered)
-                };
-                let is_missing = state.actions[n].missing_since.is_some();
-                let kind = if is_missing { ProblemKind::NoAnswer } else { ProblemKind::Unmet };
-                (at(&field), kind, format!("is not met by the solution: {reason}"))
-            }
-        };
-    Err(Finding { path, kind, message })
+    let Some((step, state)) = current.filter(|_| player.is_at(index)) else { return Vec::new() };
+    let at = |field: &str, kind, message| Finding { path: format!("steps[{index}].{field}"), kind, message };
+    if state.is_broken() {
+        let broken = (0..step.keep.len()).filter(|n| state.keep[*n].is_broken()).map(|n| {
+            let reason = offer::reason_broken(&step.keep[n], &state.keep[n].verdict);
+            let reason = reason.unwrap_or_else(|| offer::reason_unmet(player));
+            at(&format!("keep[{n}]"), ProblemKind::Broken, format!("after the solution, {reason}"))
+        });
+        return broken.collect();
+    }
+    let Some(next) = state.next_action() else {
+        let message = format!("does not end the step: {}", offer::reason_unmet(player));
+        return vec![at("solution", ProblemKind::Other, message)];
+    };
+    let is_unsolved = |n: usize| step.solution.is_empty() && step.actions[n].kind != action::Kind::Enter;
+    // Nothing after an action is evaluated before that is met.
+    let evaluated = next..if next < step.ordered { next + 1 } else { step.actions.len() };
+    let open = evaluated.filter(|n| !state.actions[*n].met);
+    if open.clone().any(is_unsolved) {
+        return vec![at("solution", ProblemKind::NoSolution, "is missing".to_owned())];
+    }
+    let unmet = |n: usize| {
+        let field =
+            n.checked_sub(step.ordered).map_or(format!("actions[{n}]"), |goal| format!("goals[{goal}]"));
+        let is_missing = state.actions[n].missing_since.is_some();
+        let kind = if is_missing { ProblemKind::NoAnswer } else { ProblemKind::Unmet };
+        let reason = offer::reason_open(&step.actions[n], &state.actions[n]);
+        at(&field, kind, format!("is not met by the solution: {reason}"))
+    };
+    open.map(unmet).collect()
 }
 
 /// Checks that the keys, fields, resources and files that steps refer to exist after the solution has been played.

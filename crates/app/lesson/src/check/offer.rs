@@ -1,12 +1,13 @@
 //! Plays a step as the page offers it, one action at a time, and checks each action on the way.
 
 use crate::attempt::Attempt;
-use crate::attempt::progress::{self, has_failed, is_command_of};
+use crate::attempt::progress::{self, ActionState, has_failed, is_command_of};
 use crate::format::StepSpec;
 use crate::format::action::{ActionSpec, Kind, Mistake};
 use crate::format::diagnostics::Diagnostics;
-use crate::goal::expression::View;
+use crate::goal::expression::{Keep, View};
 use crate::goal::scope::{GoalScope, Verdict};
+use crate::goal::sent_requests::error_code;
 use crate::player::pace::READING;
 use crate::player::{Player, is_broken};
 use collect::CollectTree;
@@ -38,29 +39,38 @@ pub fn describe_failure(command: &CommandRecord) -> String {
     format!("{} failed: {}", command.line, last_line(command))
 }
 
+/// Says why a keep condition is broken, if it is.
+pub fn reason_broken(keep: &Keep, verdict: &Verdict) -> Option<String> {
+    let Verdict::Fails(error) = verdict else { return None };
+    Some(format!("a keep condition is broken: {} {error}", keep.cel.source()).trim_end().to_owned())
+}
+
+/// Says why an action or a goal is not met.
+pub fn reason_open(action: &ActionSpec, ActionState { error, .. }: &ActionState) -> String {
+    match action {
+        ActionSpec { cel: Some(cel), .. } if error.is_empty() => cel.source().to_owned(),
+        ActionSpec { cel: Some(cel), .. } => format!("{} ({error})", cel.source()),
+        ActionSpec { kind: Kind::Run(_), .. } => "its command has not run as it should".to_owned(),
+        _ => format!("it was not done {error}").trim_end().to_owned(),
+    }
+}
+
 /// Says why the current step has not ended.
 pub fn reason_unmet(player: &Player) -> String {
     let Some((step, state)) = player.engine.attempt().and_then(Attempt::current) else {
         return String::new();
     };
     let failing = step.keep.iter().zip(&state.keep).find_map(|(keep, judged)| match &judged.verdict {
-        Verdict::Fails(error) => Some(format!("a keep condition is broken: {} {error}", keep.cel.source())),
         Verdict::Unknown(error) if state.next_action().is_none() => {
             Some(format!("a keep condition is unknown: {error}"))
         }
-        _ => None,
+        verdict => reason_broken(keep, verdict),
     });
-    if let Some(reason) = failing {
-        return reason.trim_end().to_owned();
-    }
-    match state.next_action().map(|index| (&step.actions[index], &state.actions[index].error)) {
-        Some((ActionSpec { cel: Some(cel), .. }, error)) if error.is_empty() => cel.source().to_owned(),
-        Some((ActionSpec { cel: Some(cel), .. }, error)) => format!("{} ({error})", cel.source()),
-        Some((ActionSpec { kind: Kind::Run(_), .. }, _)) => "its command has not run as it should".to_owned(),
-        Some((_, error)) => format!("it was not done {error}").trim_end().to_owned(),
+    failing.unwrap_or_else(|| match state.next_action() {
+        Some(index) => reason_open(&step.actions[index], &state.actions[index]),
         None if state.is_asking(step) => "its question is not answered".to_owned(),
         None => "it waits for `continue`".to_owned(),
-    }
+    })
 }
 
 /// Describes what the current step waits for.
@@ -74,23 +84,19 @@ pub fn stuck(player: &Player) -> String {
     }
 }
 
-/// Plays the ordered actions of the step with this index, as far as they have a solution.
-///
-/// # Errors
-/// Reports the first action that does not work.
-pub fn play_step(
-    step: &StepSpec,
-    index: usize,
-    player: &mut Player,
-    problems: &Diagnostics,
-) -> Result<(), Finding> {
+/// Plays the ordered actions of the step with this index, as far as they have a solution, and returns those that do not
+/// work. Each of them is skipped, unless it has broken a keep condition, which holds up all that follow.
+pub fn play_step(step: &StepSpec, index: usize, player: &mut Player, problems: &Diagnostics) -> Vec<Finding> {
     let whole = |reason| Finding::from((format!("steps[{index}]"), reason));
     let is_met =
         |player: &Player, n: usize| player.engine.attempt().is_some_and(|a| a.steps[index].actions[n].met);
     if step.predict.is_some() {
         player.pause(READING);
-        player.choose(index).map_err(whole)?;
+        if let Err(reason) = player.choose(index) {
+            return vec![whole(reason)];
+        }
     }
+    let mut findings = Vec::new();
     for (n, action) in step.actions[..step.ordered].iter().enumerate() {
         let path = format!("steps[{index}].actions[{n}]");
         if action.kind != Kind::Wait {
@@ -99,28 +105,35 @@ pub fn play_step(
         match &action.kind {
             Kind::Wait if is_met(player, n) => {}
             _ if is_met(player, n) && problems.is_strict() => {
-                return Err((path, "is met by doing nothing".to_owned()).into());
+                findings.push((path, "is met by doing nothing".to_owned()).into());
             }
             _ if is_met(player, n) => {
                 problems.warn(&path, Warning::MetByDoingNothing, "is met by doing nothing")
             }
-            Kind::Goal(moves) if moves.is_empty() => return Ok(()),
+            Kind::Goal(moves) if moves.is_empty() => return findings,
             _ => {
                 let view =
                     step.actions[..=n].iter().rev().find_map(|a| a.view.as_ref()).or(step.view.as_ref());
-                play_action(action, view, player, problems).map_err(|(kind, message)| Finding {
-                    path,
-                    kind,
-                    message,
-                })?;
+                let Err((kind, message)) = play_action(action, &path, view, player, problems) else {
+                    continue;
+                };
+                findings.push(Finding { path, kind, message });
+                if is_broken(&player.engine) {
+                    return findings;
+                }
+                if !is_met(player, n) {
+                    player.engine.skip();
+                }
             }
         }
     }
-    player.finish_step(index).map(drop).map_err(whole)
+    findings.extend(player.finish_step(index).err().map(whole));
+    findings
 }
 
 fn play_action(
     action: &ActionSpec,
+    path: &str,
     view: Option<&View>,
     player: &mut Player,
     problems: &Diagnostics,
@@ -144,11 +157,16 @@ fn play_action(
     let is_met = player.do_action().map_err(other)?;
     if let (Kind::Run(run), Some(state), Some(attempt)) = (&action.kind, state, player.engine.attempt()) {
         let line = state.line(run).map_err(other)?;
-        match attempt.context.commands().skip(earlier).find(|command| is_command_of(&line, command)) {
+        let command = attempt.context.commands().skip(earlier).find(|command| is_command_of(&line, command));
+        let sent = command.as_ref().map_or(&[][..], |command| attempt.context.sent_by(command));
+        let code = error_code(sent);
+        match command {
             None if run.background && is_met => {}
             None => return Err(other(format!("{line} is not one complete command"))),
             Some(command) if has_failed(&command) && !run.fails => {
-                let message = format!("{} (if it should, add `fails: true`)", describe_failure(&command));
+                let code = code.map(|code| format!(" and `code: {code}`")).unwrap_or_default();
+                let message =
+                    format!("{} (if it should, add `fails: true`{code})", describe_failure(&command));
                 return Err((ProblemKind::CommandFailed(last_line(&command)), message));
             }
             Some(_) if run.background && is_met => {}
@@ -156,11 +174,23 @@ fn play_action(
                 let message = format!("{line} did not fail, although the action has `fails: true`");
                 return Err((ProblemKind::CommandSucceeded, message));
             }
-            Some(command) if !run.has_ended_as_meant(&command, attempt.context.sent_by(&command)) => {
+            Some(command) if !run.accepts_code(sent) => {
+                let got = code.map_or("without an HTTP or gRPC code".into(), |code| format!("with {code}"));
+                let message =
+                    format!("{line} failed {got}, which is not its `code`: {}", last_line(&command));
+                return Err((ProblemKind::OtherCode(last_line(&command)), message));
+            }
+            Some(command) if !run.has_ended_as_meant(&command, sent) => {
                 let message = format!("{line} did not end with the recorded status: {}", last_line(&command));
                 return Err((ProblemKind::OtherFailure(last_line(&command)), message));
             }
             Some(_) => {}
+        }
+        let accepts_any_error =
+            run.fails && run.code.is_none() && action.cel.is_none() && error_code(&run.requests).is_none();
+        if let Some(code) = code.filter(|_| accepts_any_error) {
+            let message = format!("is met by any error; add `code: {code}` to expect this one");
+            problems.warn(path, Warning::MetByAnyError(code.to_owned()), message);
         }
     }
     if is_met { Ok(()) } else { Err((ProblemKind::Unmet, format!("is not met: {}", reason_unmet(player)))) }
@@ -190,7 +220,7 @@ fn check_find(action: &ActionSpec, view: Option<&View>, player: &Player, strict:
 
 /// Returns whether a likely wrong answer meets its action, or why the cluster does not have it.
 fn is_accepted(action: &ActionSpec, mistake: &Mistake, scope: &GoalScope) -> Result<bool, String> {
-    let mut state = progress::ActionState::default();
+    let mut state = ActionState::default();
     match mistake {
         Mistake::Find(targets) => state.select(action, &targets[0].resolve(scope)?, scope),
         Mistake::Enter(value) => state.enter(action, &progress::values(value, scope)?[0], scope),

@@ -5,6 +5,7 @@ use super::moves;
 use super::target::Target;
 use super::view::view;
 use crate::goal::expression::{Expression, Move, Template, Text, View};
+use crate::goal::sent_requests::is_error_code;
 use apimachinery::json::Json;
 use protocol::TermId;
 use protocol::lesson::{Inline, SentRequest};
@@ -21,6 +22,9 @@ pub struct ActionSpec {
     ///
     /// For [`Kind::Enter`], it is the value to enter, or a list of values of which any is accepted.
     pub cel: Option<Expression>,
+    /// What a presentation says in place of the text, and the view that it opens with the value to enter.
+    pub caption: Option<Text>,
+    pub reveal: Option<View>,
     /// Guidance while it is not met.
     pub unmet: Option<Text>,
     /// Increasingly specific hints.
@@ -75,6 +79,8 @@ pub struct OfferedCommand {
     pub fails: bool,
     /// The exit status of that error, if it matters.
     pub status: Option<i32>,
+    /// The HTTP or gRPC code of that error, if it matters.
+    pub code: Option<String>,
     /// Any command that sends these counts too.
     pub requests: Vec<SentRequest>,
     /// The values that such a command must contain: those of the variables in `line`, unless they are the defaults.
@@ -93,6 +99,10 @@ pub fn is_same_line(a: &str, b: &str) -> bool {
 impl OfferedCommand {
     fn new(line: Template, action: &Action<Expression>, node: &Node) -> OfferedCommand {
         node.require(action.fails || action.status.is_none(), "status", "requires `fails: true`");
+        let code = action.code.clone().map(|code| code.0);
+        node.require(action.fails || code.is_none(), "code", "requires `fails: true`");
+        let message = "must be an HTTP status code from 400 to 599, or a gRPC code such as OutOfRange";
+        node.require(code.as_deref().is_none_or(is_error_code), "code", message);
         let request = |Request { verb, target, body, status }| SentRequest {
             verb,
             target,
@@ -104,6 +114,7 @@ impl OfferedCommand {
             terminal: action.terminal.unwrap_or_default().0,
             fails: action.fails,
             status: action.status.map(|status| status.0 as i32),
+            code,
             requests: action.requests.iter().cloned().map(request).collect(),
             variables: Vec::new(),
             background: action.background,
@@ -155,6 +166,8 @@ impl ActionSpec {
             kind,
             cel,
             text: action.text,
+            caption: action.caption,
+            reveal: view(action.reveal, &node.get("reveal")),
             unmet: action.unmet,
             hints: action.hints,
             view: view(action.stage, &node.get("stage")),
@@ -178,6 +191,8 @@ impl ActionSpec {
         Some(ActionSpec {
             text: Some(goal.text),
             cel: Some(goal.enter.or(goal.cel)?),
+            caption: None,
+            reveal: None,
             unmet: goal.unmet,
             hints: Vec::new(),
             view: None,
@@ -258,7 +273,8 @@ impl ActionSpec {
         });
         (self.early_programs().chain(&self.cel).chain(mistakes))
             .chain(self.unmet.iter().chain(&self.hints).chain(&self.now).flat_map(Text::placeholders))
-            .chain(self.show.iter().flat_map(|view| &view.revision))
+            .chain(self.caption.iter().flat_map(Text::placeholders))
+            .chain(self.show.iter().chain(&self.reveal).flat_map(|view| &view.revision))
             .chain(targets.iter().flat_map(Target::programs))
     }
 }
@@ -322,7 +338,7 @@ pub fn graded(action: &Json) -> Json {
     let mut action = action.clone();
     Action::WORDING
         .into_iter()
-        .chain(["solution", "wrong", "typed", "taps", "pause"])
+        .chain(["solution", "wrong", "reveal", "typed", "taps", "pause"])
         .for_each(|field| _ = action.remove_at(field));
     action
 }

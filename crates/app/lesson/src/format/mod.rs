@@ -93,6 +93,8 @@ pub struct StepSpec {
     pub title: Option<Text>,
     /// The instructions.
     pub text: Text,
+    /// What a presentation says in place of the text.
+    pub caption: Option<Text>,
     /// The view to open when the step starts.
     pub view: Option<View>,
     /// A breakpoint while the step is current.
@@ -222,7 +224,7 @@ impl StepSpec {
 
     fn programs(&self) -> impl Iterator<Item = &Expression> {
         (self.early_programs().chain(self.late_programs()))
-            .chain(self.hints.iter().flat_map(Text::placeholders))
+            .chain(self.hints.iter().chain(&self.caption).flat_map(Text::placeholders))
             .chain(self.remember.values())
             .chain(self.actions.iter().flat_map(ActionSpec::programs))
             .chain(self.evidence.iter().flat_map(Evidence::programs))
@@ -468,6 +470,7 @@ fn step(step: ExerciseStep<Expression>, node: &Node) -> Option<StepSpec> {
         remember: step.remember,
         actions,
         ordered,
+        caption: step.caption,
         after: step.after,
         hints: step.hints,
     })

@@ -24,7 +24,7 @@ const HISTORY_NAMES: &str = "requests etcd_requests all_requests commands new_re
 /// All other valid names, separated by white space.
 const OTHER_NAMES: &str = "members leader apiservers processes running_pods disabled_safeguards verdicts \
     raft running_commands pending() recovering() page() file() cached() metric() providers() format_size() \
-    size() contains() startsWith() endsWith() matches() string() int() double() bytes() dyn() has() \
+    resource() size() contains() startsWith() endsWith() matches() string() int() double() bytes() dyn() has() \
     exists() all() map() filter() split() join() trim() replace() substring() indexOf() sum()";
 
 /// Returns the first undefined name in an expression.

@@ -220,6 +220,7 @@ impl Scope for GoalScope<'_> {
                 let prefixes = session.probe().prefixes(resource, server(rest)?);
                 prefixes.map(|all| Value::list(all.iter().map(provider)))
             }
+            ("resource", [Value::Text(name)]) => session.probe().resource(name).map(|r| r.as_str().into()),
             ("readable", [Value::Text(key)]) => session.probe().is_readable(key).map(Value::Bool),
             ("page", [Value::Text(key)]) => Ok(session.probe().locate(key, None).map_or(Value::Null, |at| {
                 Value::map([

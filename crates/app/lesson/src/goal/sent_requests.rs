@@ -13,6 +13,7 @@ use apimachinery::json::Json;
 use protocol::lesson::SentRequest;
 use session::{RequestSummary, Session};
 use sha2::{Digest, Sha256};
+use wire::rpc::Code;
 
 /// The number of a command's requests that are looked at, and the number that identify it.
 const MAX_SCANNED: usize = 200;
@@ -79,6 +80,17 @@ pub fn includes(sent: &[SentRequest], recorded: &[SentRequest]) -> bool {
         })
     };
     !recorded.is_empty() && recorded.iter().all(is_sent)
+}
+
+/// Reports whether a text is the HTTP status code of an error, or the name of such a gRPC code.
+pub fn is_error_code(text: &str) -> bool {
+    text.len() == 3 && matches!(text.parse::<u16>(), Ok(400..600))
+        || (1..=Code::Unauthenticated as u32).any(|number| Code::from_number(number).name() == text)
+}
+
+/// Returns the code of the last request that the server rejected.
+pub fn error_code(requests: &[SentRequest]) -> Option<&str> {
+    requests.iter().map(|request| request.status.as_str()).rfind(|status| is_error_code(status))
 }
 
 /// Reports whether each error among the `recorded` responses has occurred again.

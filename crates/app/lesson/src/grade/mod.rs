@@ -1,7 +1,8 @@
 //! Grades a result by replaying its inputs against the teacher's copy of the exercise.
 //!
-//! Every score comes from a replay: the goals from that of the last attempt, and the first answers and the help from
-//! those of all attempts. A file that claims anything else is marked as unverified, and keeps the score of its replay.
+//! Every score comes from a replay: the goals from that of the last attempt, and the first answers, the tries and the
+//! help from those of all attempts. A file that claims anything else is marked as unverified, and keeps the score of
+//! its replay.
 //!
 //! An assignment's variant is not taken from the file either: it is drawn again for the name in the result.
 
@@ -14,9 +15,11 @@ use crate::format::action::ActionSpec;
 use crate::format::variables::Variant;
 use crate::goal::expression::Text;
 use crate::lesson_session::parse;
-use indexmap::IndexSet;
+use indexmap::{IndexMap, IndexSet};
 use protocol::lesson::{self as page, ActionStatus, KeepStatus, Lang, LessonAction, Reading};
-use protocol::teach::{Claim, Grade, MarkingSchemes, Marks, Outline, Replay, StepOutline, Work, exercise_id};
+use protocol::teach::{
+    Claim, Grade, MarkingSchemes, Marks, Outline, Replay, StepOutline, TryCount, Work, exercise_id,
+};
 use protocol::{Input, REPLAY_VERSION};
 use replay::{Replayer, is_action};
 use result::{AttemptLog, LessonVersion, ResultFile};
@@ -103,11 +106,11 @@ fn replay_earlier(
     result: &ResultFile,
     exercise: &Exercise,
 ) -> Result<Option<Replayer>, String> {
-    use LessonAction::{Choose, Hint, Solution};
+    use LessonAction::{Choose, Enter, Hint, Solution};
     let last = attempt
         .inputs
         .iter()
-        .rposition(|l| matches!(l.input, Input::Lesson(Choose { .. } | Hint | Solution)));
+        .rposition(|l| matches!(l.input, Input::Lesson(Choose { .. } | Enter { .. } | Hint | Solution)));
     let Some(last) = last else { return Ok(None) };
     let (inputs, end) = (attempt.inputs[..=last].to_vec(), attempt.inputs[last].event);
     replay(&AttemptLog { inputs, end, duration: 0, claims: Vec::new(), ..*attempt }, result, exercise)
@@ -122,6 +125,36 @@ fn solutions_shown(replayer: &Replayer) -> impl Iterator<Item = (usize, usize)> 
             shown.map(move |(goal, _)| (index, goal))
         },
     )
+}
+
+/// The different answers to each question and value, by [`TryCount::step`] and [`TryCount::goal`]. `None` stands for
+/// any correct value.
+#[derive(Default)]
+struct GivenAnswers(IndexMap<(usize, Option<usize>), IndexSet<Option<String>>>);
+
+impl GivenAnswers {
+    /// Adds those of an attempt. Attempts share the inputs before a rewind, which therefore count once.
+    fn add(&mut self, replayer: &Replayer) {
+        let steps = replayer.engine.attempt().into_iter().flat_map(|attempt| &attempt.steps);
+        for (index, step) in steps.enumerate() {
+            let mut insert = |goal, answer| self.0.entry((index, goal)).or_default().insert(answer);
+            if let Some(option) = step.choice {
+                insert(None, Some(option.to_string()));
+            }
+            for (goal, action) in step.actions.iter().enumerate() {
+                for value in &action.wrong_values {
+                    insert(Some(goal), Some(value.clone()));
+                }
+                if action.entered.is_some() {
+                    insert(Some(goal), None);
+                }
+            }
+        }
+    }
+
+    fn counts(&self) -> Vec<TryCount> {
+        self.0.iter().map(|(&(step, goal), given)| TryCount { step, goal, count: given.len() }).collect()
+    }
 }
 
 /// Returns the value of [`Grade::unverified`], given the progress of the last attempt's replay.
@@ -152,9 +185,12 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
     let mut steps = replayer.progress();
     let mut unverified = discrepancy(result, lesson, &steps);
     let mut helped: IndexSet<_> = solutions_shown(&replayer).collect();
+    let mut answers = GivenAnswers::default();
+    answers.add(&replayer);
     for attempt in result.earlier.iter().rev() {
         let earlier = replay_earlier(attempt, result, exercise)?;
         helped.extend(earlier.iter().flat_map(solutions_shown));
+        earlier.iter().for_each(|earlier| answers.add(earlier));
         let found = earlier.as_ref().map(Replayer::progress).unwrap_or_default();
         let choices = |claims: &[Claim]| claims.iter().filter_map(|claim| claim.choice).collect::<Vec<_>>();
         if choices(&attempt.claims) != choices(&found) {
@@ -199,6 +235,8 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
         shown: helped.iter().filter(|(step, goal)| grade.steps[*step].goals[*goal]).count(),
         claimed_variant: truncate(&result.lesson.variant),
         own_variant: LessonVersion::of(lesson).variant,
+        tries: answers.counts(),
+        digest: grade.unverified.as_ref().map(|_| digest(&result.to_bytes())),
     };
     let is_drawn = lesson.variant != page::Variant::Default;
     let replay = Replay {
@@ -234,7 +272,11 @@ fn fingerprint(attempt: &AttemptLog) -> String {
     if actions.is_empty() {
         return String::new();
     }
-    Sha256::digest(protocol::encode(&actions))[..16].iter().map(|b| format!("{b:02x}")).collect()
+    digest(&protocol::encode(&actions))
+}
+
+fn digest(bytes: &[u8]) -> String {
+    Sha256::digest(bytes)[..16].iter().map(|b| format!("{b:02x}")).collect()
 }
 
 /// Describes the first claim that the replay contradicts. Hints are not compared, because the learner's copy may have

@@ -30,7 +30,7 @@ pub struct ResultFile {
     pub lesson: LessonVersion,
     /// The name entered by the learner; may be empty.
     pub learner: String,
-    /// The attempts before a rewind or restart that have a first answer or used more help, oldest first.
+    /// The attempts before a rewind or restart that have another answer or used more help, oldest first.
     pub earlier: Vec<AttemptLog>,
     /// The attempt whose goals count.
     #[serde(flatten)]

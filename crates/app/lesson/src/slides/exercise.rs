@@ -5,11 +5,11 @@ use super::writer::{Writer, presses};
 use crate::attempt::Attempt;
 use crate::attempt::progress::{self, has_failed, is_command_of};
 use crate::attempt::render::{about, recap};
-use crate::format::StepSpec;
 use crate::format::action::Kind;
 use crate::format::evidence::view_of;
 use crate::format::target;
-use crate::goal::expression::Move;
+use crate::format::{Lesson, StepSpec};
+use crate::goal::expression::{Expression, Move, Text, UNKNOWN};
 use crate::lesson_session::LessonSession;
 use crate::player::{Player, position};
 use protocol::host::Boot;
@@ -19,7 +19,8 @@ use protocol::slides::{Caption, Deck, Failure, Placement, Refusal, Solution, Sou
 /// How long the cluster runs on after a command or a control, for its effects, in virtual nanoseconds.
 const EFFECT_TIME: u64 = 1_000_000_000;
 
-pub fn deck(text: &str, lang: Lang) -> Result<Deck, Refusal> {
+/// Returns the slides of an exercise. If it has no recap, they end with that of its `challenge`.
+pub fn deck(text: &str, challenge: Option<&str>, lang: Lang) -> Result<Deck, Refusal> {
     let writer = Writer::new(Player::new(text).map_err(Refusal::Invalid)?);
     let mut teacher = Teacher { writer, lang, index: 0 };
     let lesson = teacher.attempt().lesson.clone();
@@ -32,13 +33,14 @@ pub fn deck(text: &str, lang: Lang) -> Result<Deck, Refusal> {
     }
     for (index, step) in lesson.steps.iter().enumerate() {
         teacher.index = index;
-        teacher.introduce();
+        teacher.introduce(step);
         teacher.solve(step);
         teacher.conclude(step);
     }
     let Teacher { mut writer, .. } = teacher;
     writer.begin_step(lesson.steps.len());
-    if let Some(recap) = recap(&lesson, lang) {
+    let challenge = challenge.and_then(|text| Lesson::parse(text).ok());
+    if let Some(recap) = recap(&lesson, lang).or_else(|| recap(&challenge?, lang)) {
         recap.view.iter().for_each(|view| writer.open(view));
         recap.points.into_iter().for_each(|point| writer.say(paragraphs([point])));
         if let Some(review) = &recap.review {
@@ -101,12 +103,30 @@ impl Teacher {
         self.attempt().render(self.engine().session(), self.lang).steps.swap_remove(self.index)
     }
 
+    /// Returns the value of a placeholder now.
+    fn value(&self, program: &Expression) -> String {
+        self.attempt().scope(self.engine().session()).display(program).unwrap_or_else(|| UNKNOWN.to_owned())
+    }
+
+    /// Returns what the slides say of the action with this index. In a step with a caption, an instruction for the
+    /// learner is left out, but a question is not.
+    fn words(&self, step: &StepSpec, n: usize) -> Line {
+        let action = &step.actions[n];
+        match &action.caption {
+            Some(caption) => caption.get(self.lang).line(&|program| self.value(program)),
+            None if step.caption.is_some() && !action.is_find() && action.kind != Kind::Enter => Line::new(),
+            None => self.shown().actions.swap_remove(n).text,
+        }
+    }
+
     /// Adds a slide for each paragraph, and one for the prediction.
-    fn introduce(&mut self) {
+    fn introduce(&mut self, step: &StepSpec) {
+        let render = |caption: &Text| caption.get(self.lang).paragraphs(&|program| self.value(program));
+        let caption = step.caption.as_ref().map(render);
         let (step, writer) = (self.shown(), &mut self.writer);
         writer.begin_step(self.index);
         step.view.iter().for_each(|view| writer.open(view));
-        let mut all = step.text.into_iter();
+        let mut all = caption.unwrap_or(step.text).into_iter();
         writer.say(Caption { lead: step.title, ..paragraphs([all.next().unwrap_or_default()]) });
         all.for_each(|paragraph| writer.say(paragraphs([paragraph])));
         if let Some(predict) = &step.predict {
@@ -185,13 +205,14 @@ impl Teacher {
             self.writer.hide_large_snippets();
         }
         shown.view.iter().for_each(|view| self.writer.open(view));
-        if !shown.text.is_empty() {
-            self.writer.next.caption = lead(&shown.text);
+        let words = self.words(step, n);
+        if !words.is_empty() {
+            self.writer.next.caption = lead(&words);
         }
         let asks = action.needs_input() || action.kind == Kind::Wait;
         match &action.kind {
             Kind::Enter if self.enter_value(step, Some(n as u16 + 1)) => return,
-            _ if asks && !shown.text.is_empty() => self.writer.push(),
+            _ if asks && !words.is_empty() => self.writer.push(),
             _ => {}
         }
         match &action.kind {
@@ -267,7 +288,8 @@ impl Teacher {
         else {
             return false;
         };
-        let text = self.shown().actions.swap_remove(n).text;
+        let text = self.words(step, n);
+        let reveal = step.actions[n].reveal.as_ref().map(|view| view.render(&|program| self.value(program)));
         self.writer.player.enter(number, &value);
         if !self.attempt().steps[self.index].actions[n].met {
             return false;
@@ -285,6 +307,7 @@ impl Teacher {
             self.writer.hide_large_snippets();
         }
         self.writer.say(lead(&text));
+        reveal.iter().for_each(|view| self.writer.open(view));
         marked.into_iter().for_each(|marked| self.writer.next.snippets = vec![marked]);
         self.writer.say(Caption { solution: Some(Solution::Value(value)), ..lead(&text) });
         true

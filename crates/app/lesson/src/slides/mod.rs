@@ -4,6 +4,7 @@
 //! does not work gets a [`protocol::slides::Failure`], and the rest is played all the same.
 
 mod exercise;
+mod figure;
 mod scenarios;
 mod snippet;
 mod writer;
@@ -17,7 +18,8 @@ use protocol::slides::{Deck, Refusal, Script};
 /// Fails if the script is invalid, if its cluster does not start, or if it hides its solutions.
 pub fn deck(script: &Script, lang: Lang) -> Result<Deck, Refusal> {
     match script {
-        Script::Exercise(text) => exercise::deck(text, lang),
+        Script::Exercise(text) => exercise::deck(text, None, lang),
+        Script::Lesson { text, challenge } => exercise::deck(text, Some(challenge), lang),
         Script::Answer { question, summary, scenario } => {
             scenarios::of_answer(question, summary, scenario, lang).map_err(Refusal::Invalid)
         }

@@ -1,20 +1,31 @@
 //! Turns output, files and edits into snippets that fit on a slide.
 
-use protocol::slides::{Emphasis, Snippet, Source};
+use protocol::slides::{COLUMNS, Emphasis, Snippet, Source};
 use session::CommandRecord;
 
-/// The most lines of a snippet, and the most characters of a line.
+/// The most lines of a snippet.
 const MAX_LINES: usize = 200;
-const MAX_WIDTH: usize = 1200;
+/// How many characters before a mark are kept in a line that is cut.
+const LEAD_IN: usize = 24;
 /// The number of lines that are shown around an edit, or around the line that a step points at.
 const CONTEXT: usize = 5;
 const ELLIPSIS: &str = "…";
 
-/// Returns a line as a terminal shows it, which is without control characters.
+/// Returns a line as a terminal shows it, which is without control characters, and cut to the width of a slide.
 fn line(emphasis: Emphasis, text: &str) -> (Emphasis, String) {
     let mut shown = text.chars().filter(|c| *c == '\t' || !c.is_control());
-    let start: String = shown.by_ref().take(MAX_WIDTH).collect();
+    let start: String = shown.by_ref().take(COLUMNS - 1).collect();
     (emphasis, if shown.next().is_some() { start + ELLIPSIS } else { start })
+}
+
+/// Returns a marked line. If the mark would be cut off, the line's start is left out instead.
+fn marked_line(text: &str, mark: &str) -> (Emphasis, String) {
+    let before = text.split(mark).next().unwrap_or_default().chars().count();
+    if before + mark.chars().count() < COLUMNS {
+        return line(Emphasis::Marked, text);
+    }
+    let rest: String = text.chars().skip(before.saturating_sub(LEAD_IN)).collect();
+    line(Emphasis::Marked, &format!("{ELLIPSIS}{rest}"))
 }
 
 /// Keeps the lines in a range, and marks where others are left out.
@@ -28,10 +39,12 @@ fn excerpt(lines: Vec<(Emphasis, String)>, from: usize, to: usize) -> Vec<(Empha
 pub fn output(command: &CommandRecord, mark: Option<&str>) -> Snippet {
     let text = String::from_utf8_lossy(&command.output);
     let mut lines: Vec<_> = text.trim_end().lines().map(|text| line(Emphasis::None, text)).collect();
-    let marked = mark
-        .and_then(|mark| text.trim_end().lines().enumerate().filter(|(_, line)| line.contains(mark)).last());
-    let from = marked.map_or(0, |(index, _)| {
-        lines[index].0 = Emphasis::Marked;
+    let marked = mark.and_then(|mark| {
+        let found = text.trim_end().lines().enumerate().filter(|(_, line)| line.contains(mark)).last();
+        found.map(|(index, text)| (index, marked_line(text, mark)))
+    });
+    let from = marked.map_or(0, |(index, marked)| {
+        lines[index] = marked;
         index.saturating_sub(MAX_LINES - CONTEXT)
     });
     let source = if command.status.is_some() { Source::Command } else { Source::Running };
@@ -70,6 +83,13 @@ pub fn edit(path: &str, old: &str, new: &str) -> Snippet {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_long_line_is_cut_so_that_its_mark_stays() {
+        let text = format!("{}needle{}", "a".repeat(200), "b".repeat(200));
+        let (_, shown) = marked_line(&text, "needle");
+        assert_eq!(shown, format!("…{}needle{}…", "a".repeat(24), "b".repeat(80)));
+    }
 
     #[test]
     fn an_edit_shows_its_change_between_a_few_lines() {

@@ -1,5 +1,6 @@
 //! Collects slides while a player works through a script.
 
+use super::figure::Figures;
 use super::snippet;
 use crate::goal::expression::Move;
 use crate::player::Player;
@@ -28,6 +29,8 @@ pub struct Writer {
     pub slides: Vec<Slide>,
     /// The next slide. Its step, caption and snippets are those of the last, until they are changed.
     pub next: Slide,
+    /// Its figure.
+    pub figures: Figures,
     /// The commands that have ended, oldest first.
     pub commands: Vec<CommandRecord>,
     /// The commands that were running at the last press, with their output then.
@@ -42,6 +45,7 @@ impl Writer {
             player,
             slides: Vec::new(),
             next: Slide::default(),
+            figures: Figures::default(),
             commands: Vec::new(),
             running: Vec::new(),
         }
@@ -50,6 +54,7 @@ impl Writer {
     /// Begins the step with this index.
     pub fn begin_step(&mut self, step: usize) {
         self.next = Slide { step: step as u16, ..Slide::default() };
+        self.figures.begin_step();
     }
 
     /// Adds the next slide, at the cluster's present position.
@@ -58,7 +63,12 @@ impl Writer {
         let position = TimelinePosition { event: progress.event, inputs: self.player.log.len() as u32 };
         let Slide { step, caption, snippets, .. } = self.next.clone();
         let slide = std::mem::replace(&mut self.next, Slide { step, caption, snippets, ..Slide::default() });
-        self.slides.push(Slide { position, time: progress.now, ..slide });
+        self.slides.push(Slide {
+            position,
+            time: progress.now,
+            figure: self.figures.current.clone(),
+            ..slide
+        });
     }
 
     /// Adds a slide with this caption.
@@ -80,12 +90,16 @@ impl Writer {
         if let Some(text) = self.file(&view.open) {
             self.next.snippets = vec![snippet::file(&view.open, &text, view.line.map(|line| line as usize))];
         }
-        self.next.views.push(ViewSelection { open: String::new(), line: None, ..view.clone() });
+        self.figures.open(view);
     }
 
     /// Makes the next slide outline something in a view, or a line of output.
     pub fn point_at(&mut self, evidence: &Evidence) {
-        self.next.evidence = Some(evidence.clone());
+        self.figures.open(&evidence.view);
+        self.figures.select(&evidence.selections);
+        if let Some(EvidenceMark::Part(part)) = evidence.mark {
+            self.figures.current.part = Some(part);
+        }
         let Some(EvidenceMark::Output { terminal, text }) = &evidence.mark else {
             return self.hide_large_snippets();
         };
@@ -112,6 +126,8 @@ impl Writer {
         };
         let mut snippets: Vec<Snippet> = moves.iter().filter_map(edit).collect();
         let (first, start) = (self.player.log.len(), self.player.engine.progress().now);
+        let earlier_write = self.player.engine.session().probe().last_write();
+        self.figures.unselect();
         self.next.failure = work(&mut self.player).err().map(Failure::Move);
         let time = self.player.engine.progress().now - start;
         self.next.duration = if time < NOTICEABLE { 0 } else { (time / 1_000_000).min(MAX_DURATION) as u32 };
@@ -138,7 +154,15 @@ impl Writer {
         let before = std::mem::replace(&mut self.running, log.running());
         let has_news = |command: &&CommandRecord| !before.contains(command);
         let commands = self.commands[known..].iter().chain(self.running.iter().filter(has_news));
-        snippets.extend(commands.map(|command| snippet::output(command, None)));
+        // The figure shows what a write has done, so "configmap/a created" would add nothing.
+        let has_written = self.player.engine.session().probe().last_write() != earlier_write;
+        snippets.extend(commands.map(|command| {
+            let mut shown = snippet::output(command, None);
+            if has_written && command.status == Some(0) && shown.lines.len() == 1 {
+                shown.lines.clear();
+            }
+            shown
+        }));
         self.next.snippets = snippets;
     }
 

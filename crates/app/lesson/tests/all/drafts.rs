@@ -1,10 +1,14 @@
 //! What the exercise editor asks of the engine.
 
+use crate::editor::Draft;
 use crate::scripted;
-use lesson::{Move, Player, job};
+use lesson::check::check;
+use lesson::{Move, Player, Rules, job};
+use page_state::teach::edits;
 use protocol::lesson::Lang;
-use protocol::teach::{Job, JobResult};
+use protocol::teach::{Job, JobResult, ProblemKind};
 use protocol::{Command, ViewCommand};
+use std::collections::BTreeMap;
 
 const TEMPLATES: [&str; 4] = [
     include_str!("../../../../../static/templates/blank.yaml"),
@@ -14,9 +18,30 @@ const TEMPLATES: [&str; 4] = [
 ];
 
 #[test]
-fn the_templates_pass_the_check() {
-    for exercise in TEMPLATES {
-        assert_eq!(job::run(Job::Check { exercise: exercise.into() }), JobResult::Check(Vec::new()));
+fn the_templates_pass_the_check_but_for_the_opening_of_a_demonstration() {
+    let kinds = |exercise| check(exercise, Rules::Basic).into_iter().map(|p| p.kind).collect::<Vec<_>>();
+    assert_eq!(TEMPLATES.map(kinds), [vec![], vec![], vec![], vec![ProblemKind::Placeholder]]);
+}
+
+#[test]
+fn the_goal_of_a_template_has_its_form() {
+    for exercise in &TEMPLATES[..3] {
+        let json = apimachinery::yaml::to_json_strict(exercise.as_bytes()).unwrap().to_text();
+        let draft = Draft(serde_json::from_str(&json).unwrap());
+        assert!(edits::goal_form(&draft, "steps.0.goals.0").is_some(), "{exercise}");
+    }
+}
+
+#[test]
+fn the_check_knows_the_placeholders_of_every_language() {
+    let known: Vec<_> = include_str!("../../src/check/placeholders.txt").lines().collect();
+    for lang in Lang::ALL {
+        let path = format!("{}/../../../static/locales/{}.json", env!("CARGO_MANIFEST_DIR"), lang.tag());
+        let texts: BTreeMap<String, String> = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
+        for (key, text) in texts {
+            let is_placeholder = key == "exercise.step.text" || key.starts_with("exercise.find.");
+            assert!(!is_placeholder || known.contains(&text.as_str()), "add to placeholders.txt: {text}");
+        }
     }
 }
 

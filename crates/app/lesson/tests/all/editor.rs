@@ -31,6 +31,10 @@ fn pointer(path: &str) -> String {
 }
 
 impl Document for Draft {
+    fn get(&self, path: &str) -> String {
+        self.0.pointer(&pointer(path)).and_then(Value::as_str).unwrap_or_default().to_owned()
+    }
+
     fn count(&self, path: &str) -> usize {
         self.0.pointer(&pointer(path)).and_then(Value::as_array).map_or(0, Vec::len)
     }
@@ -77,10 +81,15 @@ pub struct Editor {
 impl Editor {
     /// Starts with one step that has only its text.
     pub fn new(kube: bool) -> Editor {
-        let mut draft =
-            Draft(json!({"format": 1, "id": "a", "title": "A", "world": {"kube": kube, "nodes": 1}}));
-        edits::add_step(&mut draft, T::default());
-        Editor { draft }
+        let draft = Draft(json!({"format": 1, "id": "a", "title": "A", "world": {"kube": kube, "nodes": 1}}));
+        let mut editor = Editor { draft };
+        editor.add_step();
+        editor
+    }
+
+    fn add_step(&mut self) {
+        edits::add_step(&mut self.draft, T::default());
+        self.draft.set(&format!("steps.{}.text", self.draft.count("steps") - 1), "Do it.");
     }
 
     pub fn text(&self) -> String {
@@ -115,8 +124,14 @@ impl Editor {
 
     fn add_goal(&mut self, step: usize, id: &str, values: &[&str]) {
         let preset = PRESETS.iter().find(|preset| preset.id == id).unwrap();
-        let values: Vec<String> = values.iter().map(|value| value.to_string()).collect();
-        edits::add_goal(&mut self.draft, T::default(), step, preset, &values);
+        let goal = format!("steps.{step}.goals.{}", self.draft.count(&format!("steps.{step}.goals")));
+        edits::add_goal(&mut self.draft, T::default(), step, preset);
+        values.iter().enumerate().for_each(|(index, value)| self.fill(&goal, index, value));
+    }
+
+    fn fill(&mut self, goal: &str, index: usize, value: &str) {
+        let form = edits::goal_form(&self.draft, goal).unwrap();
+        edits::fill_goal(&mut self.draft, T::default(), goal, form, index, value.into());
     }
 }
 
@@ -184,7 +199,7 @@ fn random_goal(
             vec![create]
         }
         4 => {
-            editor.add_goal(step, "rejected", &["configmaps", ["", "409"][random.below(2)]]);
+            editor.add_goal(step, "rejected", &["cm", ["", "409"][random.below(2)]]);
             vec![create.clone(), create]
         }
         5 => {
@@ -193,7 +208,7 @@ fn random_goal(
             vec![create]
         }
         _ => {
-            editor.add_goal(step, "cache", &["configmaps"]);
+            editor.add_goal(step, "cache", &["ConfigMap"]);
             vec![line("kubectl get configmaps")]
         }
     }
@@ -209,7 +224,7 @@ fn random_exercise(random: &mut Random) -> (Editor, Vec<usize>) {
     for step in 0..steps {
         let is_last = step + 1 == steps;
         if step > 0 {
-            edits::add_step(&mut editor.draft, T::default());
+            editor.add_step();
         }
         if random.below(3) == 0 {
             edits::add_question(&mut editor.draft, step);
@@ -260,7 +275,7 @@ fn check_seeds(seeds: impl Iterator<Item = u64>) {
         broken.set(&format!("steps.{step}.solution"), ["etcdctl put /elsewhere a"]);
         for errors in [removed, broken].map(errors) {
             assert!(
-                matches!(&errors[..], [error] if error.contains(&format!("steps[{step}]"))),
+                !errors.is_empty() && errors.iter().all(|error| error.contains(&format!("steps[{step}]"))),
                 "{errors:?}, {context}"
             );
         }
@@ -283,10 +298,33 @@ fn what_the_editor_makes_passes_the_check_with_odd_seeds() {
 }
 
 #[test]
+fn a_typo_in_a_goal_is_fixed_in_its_form_until_the_expression_is_changed_by_hand() {
+    let (mut editor, goal) = (Editor::new(true), "steps.0.goals.0");
+    editor.add_goal(0, "field", &["deployments", "default", "wbe", "spec.replicas"]);
+    assert_eq!(editor.draft.get("steps.0.goals.0.cel"), "", "the value is missing");
+    editor.fill(goal, 4, "1");
+    editor.record(Part::Solution(0), &[line("kubectl create deployment web --image=nginx")]);
+    assert!(matches!(&errors(editor.draft.clone())[..], [error] if error.contains("steps[0].goals[0]")));
+    editor.fill(goal, 2, "web");
+    assert_eq!(check(&editor.text(), Rules::Basic), []);
+    assert_eq!(editor.draft.get("steps.0.goals.0.text"), "`spec.replicas` of `web` is `1`");
+
+    editor.draft.set("steps.0.goals.0.text", "One replica");
+    editor.fill(goal, 0, "deploy");
+    assert_eq!(editor.draft.get("steps.0.goals.0.text"), "One replica");
+    let digest = |editor: &Editor| lesson::Lesson::parse(&editor.text()).unwrap().digest;
+    let mut handed_out = Editor { draft: editor.draft.clone() };
+    handed_out.draft.remove("steps.0.goals.0.form");
+    assert_eq!(digest(&handed_out), digest(&editor));
+    editor.draft.set("steps.0.goals.0.cel", "revision > 1");
+    assert!(edits::goal_form(&editor.draft, goal).is_none());
+}
+
+#[test]
 fn a_step_that_is_a_challenge_needs_its_goals_at_once_and_can_have_one_that_holds_at_its_start() {
     let mut editor = Editor::new(false);
     editor.record(Part::Actions(0), &[line("etcdctl put /a 1")]);
-    edits::add_step(&mut editor.draft, T::default());
+    editor.add_step();
     editor.draft.set("steps.1.challenge", true);
     ["/a", "/b"].into_iter().for_each(|key| editor.add_goal(1, "key", &[key]));
     editor.record(Part::Solution(1), &[line("etcdctl put /b 1")]);
@@ -342,7 +380,7 @@ fn a_demonstration_has_a_step_for_each_command_fault_and_look_and_can_be_present
     assert_eq!(
         outline(&Script::Exercise(editor.text())),
         [
-            "Describe the task here.",
+            "Do it.",
             "",
             "| ~/v Added 1",
             "| etcdctl put /a $(cat v)",

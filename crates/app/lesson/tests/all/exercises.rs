@@ -34,10 +34,7 @@ fn problems(text: &str) -> Vec<String> {
 
 #[test]
 fn the_smallest_exercise_is_valid() {
-    assert_eq!(
-        problems(SMALLEST),
-        ["line 5: steps[0].solution: is missing, so this step and later ones were not played"]
-    );
+    assert_eq!(problems(SMALLEST), ["line 5: steps[0].solution: is missing"]);
     assert!(problems(&format!("{SMALLEST}hide_solutions: true"))[0].starts_with("line 5: warning: "));
     let strict: Vec<_> = check(SMALLEST, Rules::Strict).iter().map(ToString::to_string).collect();
     assert!(
@@ -140,4 +137,108 @@ refused:
   - etcdctl put $K k8s:enc:aescbc:v1:key1:x
 "#;
     assert_eq!(problems(exercise), [""; 0]);
+}
+
+#[test]
+fn the_check_lists_every_problem_that_it_can_reach() {
+    let exercise = r#"format: 1
+id: many
+title: Many
+world: {kube: false, members: 1}
+steps:
+- text: Describe the task here.
+  actions: [{run: nope}, {run: ls, fails: true}]
+  goals:
+  - {text: A, cel: 'key("/typo") != null'}
+  - {text: B, cel: 'key("/a") != null'}
+  - {text: C, enter: 'key("/tpyo").version'}
+  solution: [etcdctl put /a 1]
+- text: Unsolved
+  goals: [{text: D, cel: 'key("/b") != null'}]
+- text: Works
+  stage: {view: keys, key: /none}
+  goals: [{text: E, cel: 'key("/a").version == 2'}]
+  solution: [etcdctl put /a 2]
+"#;
+    let paths = |text: &str| check(text, Rules::Basic).into_iter().map(|p| p.path).collect::<Vec<_>>();
+    assert_eq!(
+        paths(exercise),
+        [
+            "steps[0].text",
+            "steps[0].actions[0]",
+            "steps[0].actions[1]",
+            "steps[0].goals[0]",
+            "steps[0].goals[2]",
+            "steps[1].solution",
+            "steps[2].stage.key"
+        ]
+    );
+    assert_eq!(paths(&exercise.replace("id: many", "id: Many")), ["id", "steps[0].text"]);
+}
+
+#[test]
+fn a_failing_command_can_name_its_code() {
+    let exercise = |action: &str| {
+        let world = "{members: 1, nodes: 0, controllers: false}";
+        format!("{{format: 1, id: a, title: A, world: {world}, steps: [{{actions: [{{{action}}}]}}]}}")
+    };
+    let (invalid, future) =
+        ("run: kubectl create cm A, fails: true", "run: etcdctl get a --rev=9999, fails: true");
+    for (action, problem) in [
+        (format!("{invalid}, code: 422, status: 1"), None),
+        (format!("{future}, code: OutOfRange"), None),
+        (invalid.into(), Some("warning: steps[0].actions[0]: is met by any error; add `code: 422`")),
+        (future.into(), Some("add `code: OutOfRange`")),
+        (format!("{invalid}, code: 404"), Some("failed with 422, which is not its `code`")),
+        (format!("{invalid}, code: 422, status: 2"), Some("did not end with the recorded status")),
+        (format!("{invalid}, code: 200"), Some("code: must be an HTTP status code")),
+        ("run: kubectl create cm A".into(), Some("add `fails: true` and `code: 422`")),
+        ("run: ls, code: 422".into(), Some("code: requires `fails: true`")),
+    ] {
+        let found = problems(&exercise(&action));
+        assert_eq!(found.len(), usize::from(problem.is_some()), "{action}: {found:?}");
+        assert!(problem.is_none_or(|problem| found[0].contains(problem)), "{action}: {found:?}");
+    }
+    let mut player = Player::new(&exercise("run: kubectl create cm a, fails: true, code: 409")).unwrap();
+    let mut is_done_in = |namespace: &str| {
+        let context = format!("kubectl config set-context --current --namespace={namespace}");
+        for line in [&context, "kubectl create cm a", "kubectl create cm a"] {
+            player.play(&lesson::Move::line(1, line, true)).unwrap();
+        }
+        player.engine.attempt().unwrap().done
+    };
+    assert_eq!([is_done_in("none"), is_done_in("default")], [false, true]);
+}
+
+#[test]
+fn a_resource_has_every_name_that_kubectl_accepts() {
+    let exercise = r#"format: 1
+id: names
+title: Names
+world: {members: 1, nodes: 0, controllers: false}
+files:
+  ~/crd.yaml: |
+    apiVersion: apiextensions.k8s.io/v1
+    kind: CustomResourceDefinition
+    metadata: {name: widgets.example.com}
+    spec:
+      group: example.com
+      scope: Namespaced
+      names: {plural: widgets, kind: Widget, shortNames: [wd]}
+      versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+setup: [kubectl apply -f crd.yaml, {sleep: 5s}, kubectl create deployment web --image=nginx]
+steps: [{text: A}]
+"#;
+    let player = Player::new(exercise).unwrap();
+    let probe = player.engine.session().probe();
+    for name in ["deployments", "deploy", "Deployment", "deployments.apps", "deployment.v1.apps"] {
+        assert_eq!(probe.resource(name).as_deref(), Ok("deployments.apps"));
+        assert!(probe.object(name, "default", "web", None).unwrap().is_some(), "{name}");
+    }
+    assert_eq!(probe.resource("wd").as_deref(), Ok("widgets.example.com"));
+    assert_eq!(probe.resource("nope"), Err(r#"the server doesn't have a resource type "nope""#.into()));
+    let keys = probe.newest_keys(5).unwrap();
+    let web =
+        keys.into_iter().find(|key| key.key == "/registry/deployments/default/web").unwrap().object.unwrap();
+    assert_eq!([web.resource, web.namespace, web.name], ["deployments.apps", "default", "web"]);
 }

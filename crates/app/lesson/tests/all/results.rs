@@ -126,14 +126,16 @@ fn the_gradebook_keeps_names_apart_that_differ_in_spaces_and_flags_a_claim_witho
         file: "a",
         grade: &work.grade,
         marks: &work.marks,
+        is_accepted: false,
     }));
     assert_eq!(
         book.csv().lines().skip(1).collect::<Vec<_>>(),
         [
-            "piyo,1,1,0,the name resembles piyo ",
-            "piyo ,0,0,0,\"a result is unverified; the name resembles piyo\""
+            "piyo,1,1,0,the name resembles piyo ,0,0",
+            "piyo ,0,,0,\"a result is unverified; the name resembles piyo\",0,0"
         ]
     );
+    assert_eq!(works.map(|work| work.marks.digest.is_some()), [false, true]);
 }
 
 #[test]
@@ -279,6 +281,32 @@ fn first_answers_and_help_come_from_the_replay_of_every_attempt() {
     assert_eq!(tries(&result), (Some(1), 2, true, false));
     result.earlier[0].claims[0].choice = Some(2);
     assert_eq!(tries(&result), (Some(1), 2, true, true));
+}
+
+#[test]
+fn tries_are_the_different_answers_of_all_attempts_in_any_replay_version() {
+    let exercise = "format: 1\nid: guess\ntitle: Guess\nworld: {kube: false, members: 1}\nsteps:\n\
+        - text: A\n  predict: {question: B, options: [a, b, c], right: 2}\n  actions: [{text: C, enter: '15'}]\n";
+    let attempt = |answer: &str, values: &[&str]| {
+        let mut player = Player::new(exercise).unwrap();
+        player.play(&scripted(answer)).unwrap();
+        for value in values {
+            let input = Input::Lesson(LessonAction::Enter { step: 1, action: 1, value: value.to_string() });
+            let event = player.engine.progress().event;
+            player.log.push(session::input_log::LoggedInput { event, time: None, input: input.clone() });
+            player.engine.handle(Command::Input(input));
+        }
+        result_file(&player)
+    };
+    let earlier = vec![attempt("answer: 1", &["12", "13"]).attempt];
+    let mut result = ResultFile { earlier, ..attempt("answer: 2", &["13", "14", "14", "15", "16"]) };
+    for version in [protocol::REPLAY_VERSION, 0] {
+        (result.attempt.replay_version, result.earlier[0].replay_version) = (version, version);
+        let work = grade(&result.to_bytes(), &assigned(exercise), Lang::En).remove(0);
+        let tries: Vec<_> = work.marks.tries.iter().map(|tries| (tries.goal, tries.count)).collect();
+        assert_eq!(tries, [(None, 2), (Some(0), 4)]);
+        assert_eq!((work.grade.goals(), work.grade.unverified), ((1, 1), None));
+    }
 }
 
 #[test]

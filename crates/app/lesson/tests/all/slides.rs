@@ -121,11 +121,11 @@ fn an_example_follows_its_request_as_far_as_that_gets() {
         let script =
             Script::Scenario { id: ScenarioId::Example(example), title: "A".into(), text: String::new() };
         let slides = deck(&script, Lang::En).unwrap().slides;
-        let phases = slides.iter().filter(|slide| slide.evidence.is_some()).count();
-        (phases, slides.last().unwrap().views.first().and_then(|opened| opened.view))
+        let phases = slides.iter().filter(|slide| !slide.figure.selections.is_empty()).count();
+        (phases, slides.last().unwrap().figure.kind)
     };
     assert_eq!(
         [Example::Deployment, Example::Finalizer, Example::Conflict, Example::Outage].map(ending),
-        [(9, Some(ViewKind::Changes)), (7, None), (1, None), (1, None)]
+        [(9, ViewKind::Changes), (7, ViewKind::Overview), (1, ViewKind::Overview), (1, ViewKind::Overview)]
     );
 }

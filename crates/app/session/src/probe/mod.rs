@@ -5,6 +5,8 @@ mod requests;
 
 pub use requests::{RangeSummary, RequestSummary};
 
+use apimachinery::catalog;
+use apimachinery::errors::qualified;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World, home_path};
@@ -13,8 +15,8 @@ use explain::store;
 use explain::views::{self, storage};
 use mvcc::{Backend, Bucket, BucketKey, Store};
 use prost::Message;
-use protocol::query::Cluster;
 use protocol::query::encryption::Encryption;
+use protocol::query::{Cluster, KeyName, ObjectName};
 use raft::StateRole;
 use sim::Process;
 use std::rc::Rc;
@@ -310,7 +312,7 @@ impl Probe<'_> {
             .collect()
     }
 
-    /// Reads an object without its `managedFields`. `resource` is qualified, as in `deployments.apps`. `server` is the
+    /// Reads an object without its `managedFields`. `resource` is any name that kubectl accepts. `server` is the
     /// name of the API server whose keys decrypt it; by default the first that is running.
     ///
     /// # Errors
@@ -363,19 +365,54 @@ impl Probe<'_> {
         server: Option<&str>,
         f: impl FnOnce(&apiserver::registry::Registry) -> Result<T, String>,
     ) -> Result<T, String> {
-        let (name, group) = resource.split_once('.').unwrap_or((resource, ""));
+        let registry_of = |server: &ApiServerSupervisor, resource: &str| {
+            let (name, group) = resource.split_once('.').unwrap_or((resource, ""));
+            server.with_server(|server| server.registry(group, name))
+        };
         self.world.apiservers().first().ok_or("this cluster has no API server")?;
         let mut candidates =
             self.world.apiservers().iter().filter(|s| server.is_none_or(|n| n == s.process().name()));
-        let found = candidates.find_map(|s| s.with_server(|s| s.registry(group, name)));
+        let found = candidates.find_map(|s| {
+            Some(registry_of(s, resource)?.or_else(|| registry_of(s, &self.resource(resource).ok()?)?))
+        });
         let registry =
             found.ok_or_else(|| format!("{} is not running", server.unwrap_or("kube-apiserver")))?;
-        f(&*registry.ok_or_else(|| format!("the server doesn't have a resource type {resource:?}"))?)
+        f(&*registry.ok_or_else(|| no_resource(resource))?)
+    }
+
+    /// Resolves a name of a resource as kubectl does, such as `deploy` or `Deployment` to `deployments.apps`.
+    ///
+    /// # Errors
+    /// Fails if there is no such resource. A custom one is known only while an API server runs.
+    pub fn resource(&self, name: &str) -> Result<String, String> {
+        let custom = self.world.apiservers().iter().find_map(|s| s.with_server(|s| s.custom_resources()));
+        let (built_in, custom): (Vec<_>, _) = (catalog::enabled().collect(), custom.unwrap_or_default());
+        let found = catalog::lookup_in(built_in.iter().copied().chain(&custom), name);
+        found.map(|found| qualified(&found.group, &found.resource)).ok_or_else(|| no_resource(name))
+    }
+
+    /// Lists the `limit` keys that were created last, newest first. Returns `None` while no member runs.
+    pub fn newest_keys(&self, limit: usize) -> Option<Vec<KeyName>> {
+        let mut stored = self.world.with_store(|s| store::list(s, ""))?;
+        stored.sort_by_key(|kv| std::cmp::Reverse(kv.create_revision));
+        let running = self.world.apiservers().iter().find_map(|s| s.with_server(|s| s.registries()));
+        let owners: Vec<_> =
+            running.iter().flatten().map(|r| (r.storage.store.etcd_prefix(), &r.info)).collect();
+        let object = |key: &str| {
+            let (rest, info) =
+                owners.iter().find_map(|(prefix, info)| Some((key.strip_prefix(prefix.as_str())?, info)))?;
+            let (namespace, name) = if info.namespaced { rest.split_once('/')? } else { ("", rest) };
+            let resource = qualified(&info.group, &info.resource);
+            Some(ObjectName { resource, namespace: namespace.into(), name: name.into() })
+        };
+        let keys = stored.iter().take(limit).map(|kv| text(&kv.key));
+        Some(keys.map(|key| KeyName { object: object(&key), key }).collect())
     }
 
     /// Reports whether a running API server has a resource, which is qualified as in `deployments.apps`.
     pub fn has_resource(&self, resource: &str) -> bool {
-        self.with_registry(resource, None, |_| Ok(())).is_ok()
+        self.resource(resource).is_ok_and(|own| own == resource)
+            && self.with_registry(resource, None, |_| Ok(())).is_ok()
     }
 
     /// Reports whether a file exists. `~/` is the home directory.
@@ -387,6 +424,10 @@ impl Probe<'_> {
     pub fn newest_trace(&self) -> u64 {
         self.world.sim().trace().newest().0
     }
+}
+
+fn no_resource(name: &str) -> String {
+    format!("the server doesn't have a resource type {name:?}")
 }
 
 fn text(bytes: &[u8]) -> String {

@@ -10,6 +10,7 @@ pub mod shell_completion;
 use crate::faults::FaultInjector;
 use crate::gateway::Gateway;
 use crate::guarantees::WorkloadRunner;
+use crate::probe::Probe;
 use crate::tamper::Tamperer;
 use crate::terminals::Terminals;
 use cluster::{ApiServerSupervisor, World, home_path};
@@ -103,6 +104,7 @@ impl QueryContext<'_> {
             | AnyQuery::Key(_)
             | AnyQuery::Versions(_)
             | AnyQuery::DeletedKeys(_)
+            | AnyQuery::NewestKeys(_)
             | AnyQuery::OldObject(_) => store::Version::of(world).map(Fingerprint::Store),
             AnyQuery::Value(ValueQuery { source: Source::Request { trace, .. }, .. })
             | AnyQuery::Stage(StageQuery { trace, .. }) => {
@@ -238,6 +240,7 @@ impl QueryContext<'_> {
             AnyQuery::OldObject(q) => q.found_if_available(
                 world.with_store(|s| backup::old_object(s, &decrypt, &q.key, q.revision)),
             ),
+            AnyQuery::NewestKeys(q) => q.found_if_available(Probe { world }.newest_keys(q.count.into())),
             AnyQuery::Guarantees(q) => q.found_if_some(self.workload.query(world)),
             AnyQuery::Scenario(q) => q.found_if_some((self.turn)(&q.position)),
             AnyQuery::Lesson(q) => q.found_if_some((self.lesson)(q.lang)),

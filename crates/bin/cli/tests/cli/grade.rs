@@ -68,4 +68,22 @@ fn grades_a_directory_of_results() {
     assert!(rows[3].starts_with("cut.json,,,,not graded,"), "{}", rows[3]);
     assert!(rows[4].starts_with("endless.json,") && !rows[4].contains(",met,"), "{}", rows[4]);
     assert!(rows[5].starts_with("photo.jpg,,,,not graded,not a result file"), "{}", rows[5]);
+
+    // A result without a name has that of its file.
+    let bob = format!("{results}/bob.json");
+    let grade = ["grade", &bob, "--lessons", &lesson];
+    let row = |flags: &[&str]| etcdscope(&[&grade[..], flags].concat()).lines().nth(1).unwrap().to_owned();
+    assert_eq!(
+        row(&["--format", "gradebook"]),
+        "bob.json,1,,0,\"a result is unverified; no name was entered\",1,1"
+    );
+    let accepted = "bob.json,1,1,0,\"an unverified result was accepted; no name was entered\",1,1";
+    assert_eq!([row(&["--accept", "bob.json"]), row(&["--accept-all"])], [accepted; 2]);
+    for (flags, error) in [
+        (["--accept", "Bob"], "has no learner \"Bob\""),
+        (["--accept-all", "--format=json"], "only to --format gradebook"),
+    ] {
+        let out = Command::new(env!("CARGO_BIN_EXE_etcdscope")).args(grade).args(flags).output().unwrap();
+        assert!(!out.status.success() && String::from_utf8_lossy(&out.stderr).contains(error), "{out:?}");
+    }
 }

@@ -12,6 +12,7 @@ mod ratcheting;
 pub mod scale;
 mod schema_validation;
 
+use apimachinery::catalog;
 use apimachinery::errors::StatusCause;
 use apimachinery::json::Json;
 use apimachinery::types::apiextensionsv1::{
@@ -108,6 +109,28 @@ impl Crd {
             versions: versions.collect(),
             plural,
             kind,
+        })
+    }
+
+    /// Describes each served version for [`catalog::lookup_in`], without its verbs, subresources and storage.
+    pub fn resources(&self) -> impl Iterator<Item = catalog::Resource> {
+        self.versions.iter().filter(|version| version.served).map(|version| catalog::Resource {
+            group: self.group.clone(),
+            version: version.name.clone(),
+            kind: self.kind.clone(),
+            resource: self.plural.clone(),
+            singular: self.singular.clone(),
+            short_names: self.short_names.clone(),
+            namespaced: self.namespaced,
+            storage_group: self.group.clone(),
+            storage_version: String::new(),
+            storage_form: catalog::StorageForm::Json,
+            etcd_prefix: String::new(),
+            verbs: Vec::new(),
+            subresources: Vec::new(),
+            categories: self.categories.clone(),
+            enabled: true,
+            priority: 0,
         })
     }
 

@@ -21,7 +21,7 @@ use crate::healthz::Health;
 use crate::options::{Files, Flags, StartError};
 use crate::registry::service::Allocator;
 use crate::registry::{Registries, Registry, StorageFactory, WriteHooks};
-use apimachinery::klog;
+use apimachinery::{catalog, klog};
 use encryption::TransformerMap;
 use etcd_client::Client;
 use kube_client::jwt::{self, SigningKey, VerifyingKey};
@@ -188,6 +188,11 @@ impl ApiServer {
     /// Returns all registries, ordered by group and resource.
     pub fn registries(&self) -> Vec<Rc<Registry>> {
         self.deps.registries.all()
+    }
+
+    /// Returns each served version of each custom resource, with the names by which discovery lists it.
+    pub fn custom_resources(&self) -> Vec<catalog::Resource> {
+        self.deps.registries.crds().iter().flat_map(|crd| crd.resources()).collect()
     }
 
     /// Describes every watch cache, without its events and objects.

@@ -98,3 +98,23 @@ pub struct Write {
     /// status.conditions`.
     pub fields: String,
 }
+
+/// A key, and the object that it names.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeyName {
+    /// The key, as text.
+    pub key: String,
+    /// It is `None` unless a running API server stores a resource there.
+    pub object: Option<ObjectName>,
+}
+
+/// Identifies a Kubernetes object.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ObjectName {
+    /// The qualified resource, such as `deployments.apps`.
+    pub resource: String,
+    /// Empty for a cluster-scoped resource.
+    pub namespace: String,
+    /// Its `metadata.name`.
+    pub name: String,
+}

@@ -227,6 +227,10 @@ pub enum ProblemKind {
     CommandSucceeded,
     /// It failed with this last line of output, which is not the failure that was recorded.
     OtherFailure(String),
+    /// It failed with this last line of output, and without the `code` that the action expects.
+    OtherCode(String),
+    /// A text is still the one that the editor put there for its author to replace.
+    Placeholder,
     /// The solution of a challenge works only without pauses for reading.
     NeedsHaste,
     Warning(Warning),
@@ -235,7 +239,7 @@ pub enum ProblemKind {
 }
 
 /// Something in a valid exercise that its author probably did not intend.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Warning {
     /// The goal is met by doing nothing.
     MetByDoingNothing,
@@ -247,6 +251,8 @@ pub enum Warning {
     SameSolution,
     /// Printing a command's text and output with `echo` meets the goal.
     MetByEcho,
+    /// Any error meets an action whose command failed with this HTTP or gRPC code.
+    MetByAnyError(String),
 }
 
 impl fmt::Display for Problem {
@@ -357,6 +363,21 @@ pub struct Marks {
     pub claimed_variant: String,
     /// The seed that the name in the file gives. The two differ in a renamed copy.
     pub own_variant: String,
+    /// One for each question and value that was answered.
+    pub tries: Vec<TryCount>,
+    /// The digest of an unverified result, which the teacher's acceptance refers to. No other result has one.
+    pub digest: Option<String>,
+}
+
+/// How many different answers a learner gave to a question or for a value, over all attempts. No score depends on it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TryCount {
+    /// The index of the step.
+    pub step: usize,
+    /// The index of the value among the step's goals; `None` for its question.
+    pub goal: Option<usize>,
+    /// Each wrong answer counts once. So do all correct ones together, because a restart can change the value.
+    pub count: usize,
 }
 
 /// A graded result, with what the page needs to explain and replay it.

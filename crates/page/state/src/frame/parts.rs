@@ -12,15 +12,15 @@
 use std::rc::Rc;
 
 use protocol::lesson::{
-    ActionKind, CacheTab, Evidence, EvidenceMark, MetricsTab, Part, RaftTab, SelectionKind, Step, StorageTab,
-    ViewSelection, ViewTab,
+    ActionKind, CacheTab, MetricsTab, Part, RaftTab, SelectionKind, Step, StorageTab, ViewSelection, ViewTab,
 };
+use protocol::slides::Figure;
 use protocol::worker::ClusterKind;
 use protocol::{Input, ViewKind};
 
 use crate::learn::Guidance;
 use crate::session::Session;
-use crate::teach::slides::Show;
+use crate::teach::slides::Motion;
 use crate::view::View;
 
 /// A control, or a panel, that a view can do without.
@@ -97,16 +97,22 @@ pub struct ViewParts {
     pub tools: Tools,
     /// The etcd key that the figure is limited to.
     pub subject: Option<Rc<str>>,
+    /// The index of the slide that the cluster has arrived at. What a view has unfolded lasts only for that one.
+    pub slide: Option<usize>,
 }
 
 impl ViewParts {
     /// Everything, as in the playground.
-    pub const ALL: ViewParts = ViewParts { headline: true, detail: true, tools: Tools::All, subject: None };
+    pub const ALL: ViewParts =
+        ViewParts { headline: true, detail: true, tools: Tools::All, subject: None, slide: None };
 
     /// Returns what the page asks of the current view now.
     pub fn of(session: &Session, view: &View) -> ViewParts {
         let asked = match session.on_script().filter(|_| view.frame.presenting) {
-            Some(show) => ViewParts::of_slide(show, view.view_kind),
+            Some(show) => ViewParts {
+                slide: (show.motion == Motion::Still).then_some(show.index),
+                ..ViewParts::of_slide(&show.slide().figure, view.view_kind)
+            },
             None => ViewParts::of_lesson(session, view)
                 .filter(|_| !view.frame.lesson.all_controls)
                 .unwrap_or(Self::ALL),
@@ -114,7 +120,7 @@ impl ViewParts {
         // Finding the cause is the task of an incident.
         let asked = ViewParts { headline: session.guidance() != Guidance::Incident, ..asked };
         if view.frame.in_picture {
-            let detail = has_selection(view.view_kind, view.cluster.picked.is_some());
+            let detail = view.has_selected_item(&session.path);
             return ViewParts { detail, tools: Tools::Only([].into()), ..asked };
         }
         asked
@@ -157,20 +163,16 @@ impl ViewParts {
     }
 
     /// A slide has no tools, and the detail if it is about a selection.
-    fn of_slide(show: &Show, kind: ViewKind) -> ViewParts {
-        let selects = |evidence: &Evidence| {
-            use Part::{Causes, Commit, Counts, Listing, Previews, Read, Window};
-            !evidence.selections.is_empty()
-                || matches!(
-                    evidence.mark,
-                    Some(EvidenceMark::Part(Causes | Commit | Counts | Window | Read | Listing | Previews))
-                )
-        };
+    fn of_slide(figure: &Figure, kind: ViewKind) -> ViewParts {
+        use Part::{Causes, Commit, Counts, Listing, Previews, Read, Window};
+        let selects = !figure.selections.is_empty()
+            || matches!(figure.part, Some(Causes | Commit | Counts | Window | Read | Listing | Previews));
         ViewParts {
             headline: true,
-            detail: has_selection(kind, show.slide().evidence.as_ref().is_some_and(selects)),
+            detail: has_selection(kind, selects),
             tools: Tools::Only([].into()),
-            subject: subject(show.deck.slides[..=show.index].iter().flat_map(|slide| &slide.views), kind),
+            subject: subject([&figure.view].into_iter(), kind),
+            slide: None,
         }
     }
 
@@ -198,11 +200,8 @@ fn subject<'a>(opened: impl Iterator<Item = &'a ViewSelection>, kind: ViewKind) 
 mod tests {
     use protocol::Fault;
     use protocol::lesson::{Action, ActionStatus, Selection};
-    use protocol::slides::{Deck, Slide};
 
     use super::*;
-    use crate::ptr::Ptr;
-    use crate::teach::slides::{Motion, ShowOrigin};
 
     fn step(view: ViewSelection, kinds: Vec<ActionKind>) -> Step {
         let action = |kind| Action {
@@ -249,19 +248,14 @@ mod tests {
     }
 
     #[test]
-    fn a_slide_keeps_the_subject_and_has_a_detail_for_a_selection() {
-        let evidence = Some(Evidence { selections: vec![Selection::Write(7)], ..Evidence::default() });
-        let slides = vec![
-            Slide { views: vec![opening(ViewKind::Changes, "/a")], ..Slide::default() },
-            Slide { evidence, ..Slide::default() },
-            Slide { views: vec![opening(ViewKind::Changes, "")], ..Slide::default() },
-        ];
-        let deck = Ptr::new(Deck { slides, ..Deck::default() });
-        let parts = [0, 1, 2].map(|index| {
-            let show = Show { deck: deck.clone(), origin: ShowOrigin::Link, index, motion: Motion::Still };
-            ViewParts::of_slide(&show, ViewKind::Changes)
+    fn a_slide_has_its_subject_and_a_detail_for_a_selection() {
+        let parts = [("/a", vec![]), ("", vec![Selection::Write(7)])].map(|(key, selections)| {
+            let figure = Figure { view: opening(ViewKind::Changes, key), selections, ..Figure::default() };
+            ViewParts::of_slide(&figure, ViewKind::Changes)
         });
-        assert_eq!(parts.each_ref().map(|parts| parts.detail), [false, true, false]);
-        assert_eq!(parts.map(|parts| parts.subject), [Some("/a".into()), Some("/a".into()), None]);
+        assert_eq!(
+            parts.map(|parts| (parts.subject, parts.detail)),
+            [(Some("/a".into()), false), (None, true)]
+        );
     }
 }

@@ -75,6 +75,8 @@ pub enum LessonSource {
     Id(String),
     /// In this compressed assignment.
     Packed(String),
+    /// In this script, whose slide with this index was on screen before a reload.
+    Slide(protocol::slides::Script, usize),
 }
 
 /// Something that the user has chosen to start. It waits until the engine runs, and a later choice replaces it.

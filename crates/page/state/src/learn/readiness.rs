@@ -1,6 +1,7 @@
 //! What a learner who has finished the essentials is ready for.
 
 use protocol::lesson::Track;
+use protocol::slides::Script;
 use protocol::teach::{exercise_id, find_lesson, followed_lesson, is_essential, prerequisites, track_of};
 
 use super::course::{Course, Standing};
@@ -29,6 +30,28 @@ impl Course {
     pub fn readiness(&self, id: &str) -> (bool, usize) {
         let index = find_lesson(id, &self.built_in);
         index.map_or((false, 0), |index| (self.is_finished(index), self.missing(index).len()))
+    }
+
+    /// Returns what to present for an exercise. A built-in lesson ends with the recap of its challenge.
+    pub fn script(&self, text: &String) -> Script {
+        let id = exercise_id(text).filter(|_| self.built_in.contains(text));
+        match self.built_in.iter().find(|other| id.is_some() && followed_lesson(other) == id) {
+            Some(challenge) => Script::Lesson { text: text.clone(), challenge: challenge.clone() },
+            None => Script::Exercise(text.clone()),
+        }
+    }
+
+    /// Returns the indexes of the files as Learn lists them: the first hour, which has no track, and then each track.
+    pub fn sections(&self) -> Vec<(Option<Track>, Vec<usize>)> {
+        let section = |track: Option<Track>| {
+            let is_in = |text: &str| track_of(text).filter(|_| !is_essential(text)) == track;
+            let mut files: Vec<_> = (0..self.built_in.len()).filter(|i| is_in(&self.built_in[*i])).collect();
+            if track == Some(Track::Incidents) {
+                files.sort_by_cached_key(|i| exercise_id(&self.built_in[*i]).map(|id| self.readiness(id)));
+            }
+            (!files.is_empty()).then_some((track, files))
+        };
+        [None].into_iter().chain(Track::ALL.map(Some)).filter_map(section).collect()
     }
 
     /// Suggests what has been started, or else the next lesson of a track that has been begun.
@@ -92,6 +115,22 @@ mod tests {
         assert_eq!(suggested(&["pages", "slow"]), "backup -");
         assert_eq!(suggested(&["pages", "backup", "slow"]), "keys full");
         assert_eq!(suggested(&["keys", "pages", "backup", "sizing", "full", "slow"]), "- -");
+    }
+
+    #[test]
+    fn the_first_hour_comes_before_the_tracks() {
+        let mut course = course(&[]);
+        let late = "id: cache\ntrack: reads\nessential: true".to_owned();
+        course.built_in = Ptr::new(course.built_in.iter().cloned().chain([late]).collect());
+        assert_eq!(
+            course.sections(),
+            [
+                (None, vec![0, 8]),
+                (Some(Track::Storage), vec![1]),
+                (Some(Track::Operations), vec![2, 3, 4, 5]),
+                (Some(Track::Incidents), vec![7, 6]),
+            ]
+        );
     }
 
     #[test]

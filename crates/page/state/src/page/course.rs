@@ -198,7 +198,7 @@ impl Page {
                 None => _ = self.resume_assigned(&id),
             },
             LessonUse::Present(id, origin) => match named(&id) {
-                Some(text) => self.prepare(Script::Exercise(text.clone()), origin),
+                Some(text) => self.prepare(self.session.course.script(text), origin),
                 None => self.notify(Topic::LessonNotFound, ""),
             },
             LessonUse::Share(text) => self.effects.push(match exercise_id(&text) {
@@ -215,6 +215,7 @@ impl Page {
     /// Starts or presents the lesson that a link refers to.
     pub(super) fn open_link(&mut self, link: LinkedLesson) {
         match link.source.clone() {
+            LessonSource::Slide(script, index) => self.prepare(script, ShowOrigin::Reload(index)),
             LessonSource::Packed(packed) => self.effects.push(Effect::Unpack(packed, link)),
             LessonSource::Id(id) if link.is_presented => {
                 self.with_lessons(LessonUse::Present(id, ShowOrigin::Link))

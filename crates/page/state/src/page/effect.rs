@@ -53,7 +53,7 @@ pub enum Effect {
     Assignments(Option<AssignmentChange>),
     /// Likewise for the teacher's copies of exercises.
     Library(Option<LibraryChange>),
-    /// Reads the result files that the teacher has added in earlier visits.
+    /// Reads the result files that the teacher has added in earlier visits, and which results were accepted.
     LoadClass,
     /// Deletes them.
     ClearClass,

@@ -71,8 +71,6 @@ pub(super) struct Waits {
 pub(super) struct Opening<'a> {
     /// Set for a new step, which drops the selections of the one before and starts here in any request.
     pub start: Option<StepperPosition>,
-    /// The view to return to.
-    pub kind: Option<ViewKind>,
     pub views: Vec<&'a ViewSelection>,
     pub evidence: Option<&'a Evidence>,
 }
@@ -247,16 +245,12 @@ impl Page {
     }
 
     /// Opens a step of a lesson, a replay or a presentation, or a part of it.
-    pub(super) fn open(&mut self, Opening { start, kind, views, evidence }: Opening) {
+    pub(super) fn open(&mut self, Opening { start, views, evidence }: Opening) {
         if let Some(position) = start {
             self.change_stepper(StepperAction::Go(None, position));
             self.change_stepper(StepperAction::ShowStages(false));
             self.change_view(ViewAction::Keys(KeysAction::FollowWrites));
             self.highlight = self.highlight.clone().reduce(HighlightAction::Lesson(Vec::new()));
-        }
-        if kind.is_some() {
-            let view = ViewSelection { view: kind, ..ViewSelection::default() };
-            self.change_view(ViewAction::Lesson(Box::new(view), Vec::new()));
         }
         views.into_iter().for_each(|view| self.open_view(view, &[]));
         if let Some(evidence) = evidence {

@@ -11,7 +11,7 @@ use crate::components::notice::Topic;
 use crate::ptr::Ptr;
 use crate::session::SessionAction;
 use crate::teach::library::LibraryChange;
-use crate::teach::results::ResultsAction;
+use crate::teach::results::{ACCEPTED_PREF, ResultsAction};
 use crate::teach::{JobError, Replaying, TeachTab, problems};
 use crate::view::ViewAction;
 
@@ -23,8 +23,12 @@ impl Page {
             ResultsAction::Clear => self.effects.push(Effect::ClearClass),
             _ => {}
         }
-        let results = &mut self.session_mut().teach.results;
-        *results = Ptr(results.0.clone().reduce(action));
+        let before = self.session.teach.results.0.clone();
+        let after = before.clone().reduce(action);
+        if after.accepted != before.accepted {
+            self.effects.push(Effect::Store(ACCEPTED_PREF, after.accepted.join(" ")));
+        }
+        self.session_mut().teach.results = Ptr(after);
     }
 
     /// Reads the teacher's copies whenever the results are opened, and the stored files the first time.

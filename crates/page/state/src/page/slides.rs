@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use protocol::slides::{Refusal, Script};
+use protocol::Run;
+use protocol::lesson::{Evidence, EvidenceMark, Selection};
+use protocol::slides::{Refusal, Script, Slide};
 use protocol::teach::{Job, JobResult};
 use protocol::worker::{ClusterKind, Request};
-use protocol::{Run, ViewKind};
 
 use super::lesson::Opening;
 use super::{Before, Effect, JobPurpose, LessonUse, Page};
@@ -14,7 +15,7 @@ use crate::learn::{LessonSource, LinkedLesson};
 use crate::ptr::Ptr;
 use crate::session::{Session, SessionAction};
 use crate::stepper::StepperPosition;
-use crate::teach::slides::{Motion, Show, ShowOrigin, SlideAction};
+use crate::teach::slides::{Motion, ShowOrigin, SlideAction};
 use crate::teach::{JobError, TeachTab, problems};
 use crate::view::frame::FrameAction;
 use crate::view::{ClusterView, View, ViewAction};
@@ -40,6 +41,9 @@ impl Page {
             SlideIntent::Start(script, tab) => self.prepare(script, ShowOrigin::Teach(tab)),
             SlideIntent::StartLesson(id) => {
                 self.with_lessons(LessonUse::Present(id, ShowOrigin::Teach(TeachTab::Present)))
+            }
+            SlideIntent::Forward | SlideIntent::Back if self.view.frame.is_blank => {
+                self.change_frame(FrameAction::Blank(false))
             }
             SlideIntent::Forward => self.change_session(SessionAction::Slides(SlideAction::Forward)),
             SlideIntent::Back => self.change_session(SessionAction::Slides(SlideAction::Back)),
@@ -87,7 +91,9 @@ impl Page {
             }
             // The editor starts its preview.
             ShowOrigin::Teach(TeachTab::Editor) => {}
-            ShowOrigin::Teach(_) | ShowOrigin::Link => self.request(Request::LeaveGuest),
+            ShowOrigin::Teach(_) | ShowOrigin::Link | ShowOrigin::Reload(_) => {
+                self.request(Request::LeaveGuest)
+            }
         }
         if let ShowOrigin::Teach(tab) = origin {
             self.change_view(ViewAction::Teach(Some(tab)));
@@ -109,44 +115,37 @@ impl Page {
         let (event, inputs, time) = (slide.position.event, slide.position.inputs, slide.time);
         let seek = |duration| Request::Seek { event, inputs, time, duration };
         match show.motion {
-            Motion::Forward(duration) => {
-                self.open_slide(&show, show.index);
+            // The class watches the cluster get there, and is shown the point afterwards.
+            Motion::Forward(duration @ 1..) => {
+                self.show_slide(slide, &[]);
                 self.post(seek(duration));
             }
-            Motion::Jump => self.post(seek(0)),
-            Motion::Still if old.show.as_ref().is_some_and(|from| from.motion == Motion::Jump) => {
-                self.restore_views(&show)
-            }
-            Motion::Still => self.open(Opening { evidence: slide.evidence.as_ref(), ..Opening::default() }),
+            Motion::Forward(0) | Motion::Jump => self.post(seek(0)),
+            Motion::Still => self.show_slide(slide, &slide.figure.selections),
         }
     }
 
-    /// Opens the views of the slide with this index.
-    fn open_slide(&mut self, show: &Show, index: usize) {
-        let (slide, earlier) = (&show.deck.slides[index], &show.deck.slides[..index]);
-        let id = self.session.lesson.as_ref().map(|lesson| lesson.about.id.clone());
-        self.change_view(ViewAction::LessonStep(id.map(|id| (id, usize::from(slide.step)))));
-        let start =
-            earlier.last().is_none_or(|before| before.step != slide.step).then_some(StepperPosition::Opening);
-        // The teacher may have looked at another view.
-        let named =
-            earlier.iter().flat_map(|slide| slide.views.iter().chain(slide.evidence.iter().map(|e| &e.view)));
-        let kind = named.filter_map(|view| view.view).next_back().or(Some(ViewKind::Overview));
-        self.open(Opening { start, kind, views: slide.views.iter().collect(), evidence: None });
-        self.change_frame(FrameAction::Drawer(false));
-    }
-
-    /// Selects what all slides up to this one have selected, and nothing else. The request on screen may have been
-    /// undone, so the last command is followed again.
-    fn restore_views(&mut self, show: &Show) {
+    /// Shows a slide's figure with these selections, and nothing that was open or selected before.
+    fn show_slide(&mut self, slide: &Slide, selections: &[Selection]) {
         let view = Rc::make_mut(&mut self.view);
         (view.cluster, view.bytes) = (ClusterView::default(), Default::default());
-        self.unfollow();
-        for (index, slide) in show.deck.slides[..=show.index].iter().enumerate() {
-            self.open_slide(show, index);
-            self.open(Opening { evidence: slide.evidence.as_ref(), ..Opening::default() });
+        let id = self.session.lesson.as_ref().map(|lesson| lesson.about.id.clone());
+        self.change_view(ViewAction::LessonStep(id.map(|id| (id, usize::from(slide.step)))));
+        self.change_view(ViewAction::Show(slide.figure.kind));
+        let views = vec![&slide.figure.view];
+        self.open(Opening { start: Some(StepperPosition::Opening), views, evidence: None });
+        // The request on screen may have been undone.
+        if self.session.now.command.is_none() {
+            self.unfollow();
         }
         self.follow_again();
+        let evidence = Evidence {
+            view: slide.figure.view.clone(),
+            selections: selections.to_vec(),
+            mark: slide.figure.part.map(EvidenceMark::Part),
+        };
+        self.open(Opening { evidence: Some(&evidence), ..Opening::default() });
+        self.change_frame(FrameAction::Drawer(false));
     }
 
     /// Acts on the start and the end of presenter mode. It presents a lesson that runs or starts. A presentation's
@@ -175,7 +174,7 @@ impl Page {
                 self.act_on_slides(SlideIntent::Forward);
             }
         } else if let Some((text, origin)) = script {
-            self.prepare(Script::Exercise(text.clone()), origin);
+            self.prepare(session.course.script(text), origin);
         }
     }
 }

@@ -90,7 +90,16 @@ mod tests {
         let grade = Grade { steps, right: vec![Some(1), Some(2)], ..Grade::default() };
         let replay = Some((Rc::new(Replay { outline, ..Replay::default() }), "".into()));
         let (file, marks) = Default::default();
-        Entry { id: (0, 0), file, grade, marks, copying: None, replay, needs_exercise: false }
+        Entry {
+            id: (0, 0),
+            file,
+            grade,
+            marks,
+            copying: None,
+            replay,
+            needs_exercise: false,
+            is_accepted: false,
+        }
     }
 
     #[test]

@@ -7,11 +7,13 @@ use i18n::{T, msg};
 use script::Move;
 use serde::Serialize;
 
-use super::goal_presets::Preset;
+use super::goal_presets::{GoalForm, PRESETS, Preset};
 use super::recording::Recording;
 
 /// An exercise that is being edited.
 pub trait Document {
+    /// Returns a scalar as text, and an empty string for a missing value.
+    fn get(&self, path: &str) -> String;
     /// Returns the length of a list, or 0 for anything else.
     fn count(&self, path: &str) -> usize;
     /// Sets a value, and creates its parents if necessary.
@@ -106,14 +108,53 @@ pub fn add_question(draft: &mut impl Document, step: usize) {
     draft.set(&format!("steps.{step}.predict"), Question { question: "", options: ["", ""], right: 1 });
 }
 
-/// Adds a goal from the list to the step with this index. `values` are those of the preset's parameters.
-pub fn add_goal(draft: &mut impl Document, t: T, step: usize, preset: &Preset, values: &[String]) {
-    let values: Vec<String> = values.iter().map(|value| value.trim().to_owned()).collect();
+/// Adds a goal from the list to the step with this index, with a form to fill in.
+pub fn add_goal(draft: &mut impl Document, t: T, step: usize, preset: &'static Preset) {
+    let values = preset.parameters.iter().map(|parameter| parameter.initial.to_owned()).collect();
+    let form = GoalForm { preset, values };
     let goal = format!("steps.{step}.goals.{}", draft.count(&format!("steps.{step}.goals")));
-    draft.set(&format!("{goal}.text"), (preset.text)(t, &values));
-    draft.set(&format!("{goal}.{}", if preset.is_value { "enter" } else { "cel" }), (preset.cel)(&values));
+    draft.set(&format!("{goal}.text"), form.text(t));
+    draft.set(&format!("{goal}.{}", form.field()), form.expression());
+    draft.set(&format!("{goal}.form.kind"), preset.id);
+    for parameter in preset.parameters.iter().filter(|parameter| !parameter.initial.is_empty()) {
+        draft.set(&format!("{goal}.form.{}", parameter.name), parameter.initial);
+    }
     if let Some(name) = preset.remember {
         draft.set(&format!("steps.{step}.remember.{name}"), name);
+    }
+}
+
+/// Returns the form of the goal at this path, unless it has none or its expression was changed by hand.
+pub fn goal_form(draft: &impl Document, goal: &str) -> Option<GoalForm> {
+    let get = |name: &str| draft.get(&format!("{goal}.form.{name}"));
+    let kind = get("kind");
+    let preset = PRESETS.iter().find(|preset| preset.id == kind)?;
+    let form = GoalForm { preset, values: preset.parameters.iter().map(|p| get(p.name)).collect() };
+    (draft.get(&format!("{goal}.{}", form.field())) == form.expression()).then_some(form)
+}
+
+/// Sets the parameter with this index in the form of the goal at this path, and writes its expression again. Its text
+/// follows too, unless the author has reworded it.
+pub fn fill_goal(
+    draft: &mut impl Document,
+    t: T,
+    goal: &str,
+    mut form: GoalForm,
+    index: usize,
+    value: String,
+) {
+    let text = format!("{goal}.text");
+    let is_generated = draft.get(&text) == form.text(t);
+    let field = format!("{goal}.form.{}", form.preset.parameters[index].name);
+    if value.is_empty() {
+        draft.remove(&field)
+    } else {
+        draft.set(&field, &value)
+    }
+    form.values[index] = value;
+    draft.set(&format!("{goal}.{}", form.field()), form.expression());
+    if is_generated {
+        draft.set(&text, form.text(t));
     }
 }
 

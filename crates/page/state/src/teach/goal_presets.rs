@@ -1,10 +1,13 @@
 //! The exercise editor's list of common goals, and the CEL that each writes.
 
+use std::collections::BTreeSet;
+
 use i18n::{Msg, T, msg, say};
+use protocol::query::KeyName;
 
 /// A kind of goal in the list.
 pub struct Preset {
-    /// The value of its option.
+    /// The value of its option, and the `kind` in a goal's `form`.
     pub id: &'static str,
     /// The label of its option.
     pub label: Msg,
@@ -22,22 +25,106 @@ pub struct Preset {
 
 /// A parameter of a [`Preset`].
 pub struct Parameter {
-    /// Its name in `data-parameter` attributes.
+    /// Its name in a goal's `form`.
     pub name: &'static str,
     /// The label of its field.
     pub label: Msg,
-    /// Its initial value.
-    pub example: &'static str,
-    /// The value and the label of each choice; empty for free text.
-    pub choices: &'static [(&'static str, Msg)],
+    /// What its field offers.
+    pub offer: Offer,
+    /// Its value in a new goal.
+    pub initial: &'static str,
+    /// Whether the goal has no expression without it.
+    pub is_required: bool,
 }
 
-const fn text(name: &'static str, label: Msg, example: &'static str) -> Parameter {
-    Parameter { name, label, example, choices: &[] }
+/// What the field of a [`Parameter`] offers.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Offer {
+    /// Free text, with this example.
+    Example(&'static str),
+    /// Only these values, each with its label.
+    Choices(&'static [(&'static str, Msg)]),
+    /// Free text, with the keys of the preview's cluster.
+    Keys,
+    /// Likewise, with the resources that have objects.
+    Resources,
+    /// Likewise, with the namespaces that have objects.
+    Namespaces,
+    /// Likewise, with the names of the objects.
+    Names,
+}
+
+const fn required(name: &'static str, label: Msg, offer: Offer) -> Parameter {
+    Parameter { name, label, offer, initial: "", is_required: true }
+}
+
+const fn optional(name: &'static str, label: Msg, offer: Offer) -> Parameter {
+    Parameter { is_required: false, ..required(name, label, offer) }
 }
 
 const fn choice(name: &'static str, label: Msg, choices: &'static [(&'static str, Msg)]) -> Parameter {
-    Parameter { name, label, example: choices[0].0, choices }
+    Parameter { initial: choices[0].0, ..optional(name, label, Offer::Choices(choices)) }
+}
+
+const KEY: Parameter = required("key", msg::EXERCISE_PARAMETER_KEY, Offer::Keys);
+const RESOURCE: Parameter = required("resource", msg::EXERCISE_PARAMETER_RESOURCE, Offer::Resources);
+
+/// A preset that has been filled in.
+#[derive(Clone)]
+pub struct GoalForm {
+    /// The kind of goal.
+    pub preset: &'static Preset,
+    /// The value of each of its parameters, as it was typed.
+    pub values: Vec<String>,
+}
+
+impl GoalForm {
+    /// Returns the name of the goal's field that has the expression.
+    pub fn field(&self) -> &'static str {
+        if self.preset.is_value { "enter" } else { "cel" }
+    }
+
+    /// Returns the goal's expression, which is empty until the required fields are filled in.
+    pub fn expression(&self) -> String {
+        self.complete().map(|values| (self.preset.cel)(&values)).unwrap_or_default()
+    }
+
+    /// Returns what the learner reads, which is empty for as long.
+    pub fn text(&self, t: T) -> String {
+        self.complete().map(|values| (self.preset.text)(t, &values)).unwrap_or_default()
+    }
+
+    fn complete(&self) -> Option<Vec<String>> {
+        let value = |(parameter, value): (&Parameter, &String)| {
+            Some(value.trim().to_owned()).filter(|value| !(parameter.is_required && value.is_empty()))
+        };
+        self.preset.parameters.iter().zip(&self.values).map(value).collect()
+    }
+
+    /// Returns what a field offers of the preview's `keys`, in their order. Names are those in the form's namespace,
+    /// and of its resource if that is one of those offered.
+    pub fn suggestions<'a>(&self, offer: Offer, keys: &'a [KeyName]) -> Vec<&'a str> {
+        let typed = |offer| {
+            let index = self.preset.parameters.iter().position(|parameter| parameter.offer == offer);
+            index.map_or("", |index| self.values[index].trim())
+        };
+        let (resource, namespace) = (typed(Offer::Resources), typed(Offer::Namespaces));
+        let objects = || keys.iter().filter_map(|key| key.object.as_ref());
+        let is_offered = objects().any(|object| object.resource == resource);
+        let of_resource = objects().filter(|object| !is_offered || object.resource == resource);
+        let all: Vec<&str> = match offer {
+            Offer::Example(_) | Offer::Choices(_) => Vec::new(),
+            Offer::Keys => keys.iter().map(|key| key.key.as_str()).collect(),
+            Offer::Resources => objects().map(|object| object.resource.as_str()).collect(),
+            Offer::Namespaces => of_resource.map(|object| object.namespace.as_str()).collect(),
+            Offer::Names => of_resource
+                .filter(|object| object.namespace.is_empty() || object.namespace == namespace)
+                .map(|object| object.name.as_str())
+                .collect(),
+        };
+        let mut seen = BTreeSet::from([""]);
+        all.into_iter().filter(|value| seen.insert(*value)).collect()
+    }
 }
 
 /// The HTTP statuses of a rejected write.
@@ -58,11 +145,11 @@ const PROPERTIES: [(&str, Msg); 4] = [
 ];
 
 /// The list, in order.
-pub const PRESETS: [Preset; 8] = [
+pub static PRESETS: [Preset; 7] = [
     Preset {
         id: "key",
         label: msg::EXERCISE_PRESET_KEY,
-        parameters: &[text("key", msg::EXERCISE_PARAMETER_KEY, "/registry/configmaps/default/demo")],
+        parameters: &[KEY],
         text: |t, p| say!(t, msg::EXERCISE_PRESET_KEY_TEXT, key = p[0]),
         cel: |p| match p[0].starts_with("/registry/") {
             true => format!("readable({})", quote(&p[0])),
@@ -75,11 +162,14 @@ pub const PRESETS: [Preset; 8] = [
         id: "field",
         label: msg::EXERCISE_PRESET_FIELD,
         parameters: &[
-            text("resource", msg::EXERCISE_PARAMETER_RESOURCE, "configmaps"),
-            text("namespace", msg::EXERCISE_PARAMETER_NAMESPACE, "default"),
-            text("name", msg::EXERCISE_PARAMETER_NAME, "demo"),
-            text("field", msg::EXERCISE_PARAMETER_FIELD, "data.color"),
-            text("value", msg::EXERCISE_PARAMETER_VALUE, "blue"),
+            RESOURCE,
+            Parameter {
+                initial: "default",
+                ..optional("namespace", msg::EXERCISE_PARAMETER_NAMESPACE, Offer::Namespaces)
+            },
+            required("name", msg::EXERCISE_PARAMETER_NAME, Offer::Names),
+            required("field", msg::EXERCISE_PARAMETER_FIELD, Offer::Example("data.color")),
+            required("value", msg::EXERCISE_PARAMETER_VALUE, Offer::Example("blue")),
         ],
         text: |t, p| say!(t, msg::EXERCISE_PRESET_FIELD_TEXT, field = p[3], name = p[2], value = p[4]),
         cel: |p| {
@@ -92,10 +182,7 @@ pub const PRESETS: [Preset; 8] = [
     Preset {
         id: "encrypted",
         label: msg::EXERCISE_PRESET_ENCRYPTED,
-        parameters: &[
-            text("key", msg::EXERCISE_PARAMETER_KEY, "/registry/secrets/default/demo"),
-            text("provider", msg::EXERCISE_PARAMETER_PROVIDER, "aescbc"),
-        ],
+        parameters: &[KEY, required("provider", msg::EXERCISE_PARAMETER_PROVIDER, Offer::Example("aescbc"))],
         text: |t, p| say!(t, msg::EXERCISE_PRESET_ENCRYPTED_TEXT, key = p[0], provider = p[1]),
         cel: |p| format!("readable({0}) && key({0}).provider == {1}", quote(&p[0]), quote(&p[1])),
         is_value: false,
@@ -104,10 +191,7 @@ pub const PRESETS: [Preset; 8] = [
     Preset {
         id: "rejected",
         label: msg::EXERCISE_PRESET_REJECTED,
-        parameters: &[
-            text("resource", msg::EXERCISE_PARAMETER_RESOURCE, "configmaps"),
-            choice("status", msg::EXERCISE_PARAMETER_STATUS, &STATUSES),
-        ],
+        parameters: &[RESOURCE, choice("status", msg::EXERCISE_PARAMETER_STATUS, &STATUSES)],
         text: |t, p| match p[1].as_str() {
             "" => say!(t, msg::EXERCISE_PRESET_REJECTED_TEXT, resource = p[0]),
             code => say!(t, msg::EXERCISE_PRESET_REJECTED_WITH, code, resource = p[0]),
@@ -115,7 +199,7 @@ pub const PRESETS: [Preset; 8] = [
         cel: |p| {
             let status = if p[1].is_empty() { ">= 400".into() } else { format!("== {}", p[1]) };
             format!(
-                r#"new_requests.exists(r, r.resource == {} && r.verb != "GET" && r.code {status})"#,
+                r#"new_requests.exists(r, r.resource == resource({}) && r.verb != "GET" && r.code {status})"#,
                 quote(&p[0])
             )
         },
@@ -125,10 +209,7 @@ pub const PRESETS: [Preset; 8] = [
     Preset {
         id: "value",
         label: msg::EXERCISE_PRESET_VALUE,
-        parameters: &[
-            text("key", msg::EXERCISE_PARAMETER_KEY, "/registry/configmaps/default/demo"),
-            choice("property", msg::EXERCISE_PARAMETER_PROPERTY, &PROPERTIES),
-        ],
+        parameters: &[KEY, choice("property", msg::EXERCISE_PARAMETER_PROPERTY, &PROPERTIES)],
         text: |t, p| match p[1].as_str() {
             "text" => say!(t, msg::EXERCISE_PRESET_VALUE_TEXT, key = p[0]),
             field => say!(t, msg::EXERCISE_PRESET_VALUE_FIELD, field, key = p[0]),
@@ -140,11 +221,11 @@ pub const PRESETS: [Preset; 8] = [
     Preset {
         id: "cache",
         label: msg::EXERCISE_PRESET_CACHE,
-        parameters: &[text("resource", msg::EXERCISE_PARAMETER_RESOURCE, "pods")],
+        parameters: &[RESOURCE],
         text: |t, p| say!(t, msg::EXERCISE_PRESET_CACHE_TEXT, resource = p[0]),
         cel: |p| {
             format!(
-                r#"new_requests.exists(r, r.resource == {} && r.code == 200 && r.served_by == "cache")"#,
+                r#"new_requests.exists(r, r.resource == resource({}) && r.code == 200 && r.served_by == "cache")"#,
                 quote(&p[0])
             )
         },
@@ -159,19 +240,6 @@ pub const PRESETS: [Preset; 8] = [
         cel: |_| r#"leader != "" && leader != was.leader"#.into(),
         is_value: false,
         remember: Some("leader"),
-    },
-    Preset {
-        id: "cel",
-        label: msg::EXERCISE_PRESET_CEL,
-        parameters: &[text(
-            "cel",
-            msg::EXERCISE_PARAMETER_CEL,
-            r#"keys("/registry/pods/default/").size() >= 2"#,
-        )],
-        text: |t, _| t.s(msg::EXERCISE_PRESET_CEL_TEXT).into(),
-        cel: |p| p[0].clone(),
-        is_value: false,
-        remember: None,
     },
 ];
 
@@ -215,6 +283,32 @@ mod tests {
             [r#"key("/a") != null"#, r#"readable("/registry/a")"#]
         );
         assert_eq!(cel(2, "/a"), r#"readable("/a") && key("/a").provider == "aescbc""#);
+    }
+
+    #[test]
+    fn a_form_offers_the_objects_that_fit_its_other_fields() {
+        let keys = [
+            ("secrets", "shop", "db"),
+            ("pods", "shop", "web"),
+            ("pods", "default", "a"),
+            ("nodes", "", "n"),
+        ]
+        .map(|(resource, namespace, name)| KeyName {
+            key: String::new(),
+            object: Some(protocol::query::ObjectName {
+                resource: resource.into(),
+                namespace: namespace.into(),
+                name: name.into(),
+            }),
+        });
+        let offered = |resource: &str, offer| {
+            let values = [resource, "shop", "", "", ""].map(String::from).into();
+            GoalForm { preset: &PRESETS[1], values }.suggestions(offer, &keys)
+        };
+        assert_eq!(offered("", Offer::Resources), ["secrets", "pods", "nodes"]);
+        assert_eq!(offered("", Offer::Namespaces), ["shop", "default"]);
+        assert_eq!(offered("pods", Offer::Names), ["web"]);
+        assert_eq!(offered("po", Offer::Names), ["db", "web", "n"]);
     }
 
     #[test]

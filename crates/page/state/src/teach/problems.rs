@@ -134,11 +134,16 @@ pub fn describe(t: T, problem: &Problem) -> (&'static str, &str) {
         ProblemKind::CommandFailed(output) => (msg::EXERCISE_PROBLEM_FAILED, output.as_str()),
         ProblemKind::CommandSucceeded => (msg::EXERCISE_PROBLEM_SUCCEEDED, ""),
         ProblemKind::OtherFailure(output) => (msg::EXERCISE_PROBLEM_OTHER_FAILURE, output.as_str()),
+        ProblemKind::OtherCode(output) => (msg::EXERCISE_PROBLEM_OTHER_CODE, output.as_str()),
+        ProblemKind::Placeholder => (msg::EXERCISE_PROBLEM_PLACEHOLDER, ""),
         ProblemKind::NeedsHaste => (msg::EXERCISE_PROBLEM_HASTE, ""),
         ProblemKind::Warning(Warning::MetByDoingNothing) => (msg::EXERCISE_WARNING_IDLE, ""),
         ProblemKind::Warning(Warning::SolutionHidden) => (msg::EXERCISE_WARNING_SOLUTION, ""),
         ProblemKind::Warning(Warning::SameSolution) => (msg::EXERCISE_WARNING_VARIABLES, ""),
         ProblemKind::Warning(Warning::MetByEcho) => (msg::EXERCISE_WARNING_ECHO, ""),
+        ProblemKind::Warning(Warning::MetByAnyError(code)) => {
+            (msg::EXERCISE_WARNING_ANY_ERROR, code.as_str())
+        }
         ProblemKind::Warning(Warning::SetupFailed) => (msg::EXERCISE_WARNING_SETUP, problem.message.as_str()),
     };
     (t.s(sentence), detail)

@@ -11,6 +11,9 @@ use serde_bytes::ByteBuf;
 
 use super::JobError;
 
+/// The preference that has [`Results::accepted`], separated by spaces.
+pub const ACCEPTED_PREF: &str = "class.accepted";
+
 /// One of the files that a teacher chose or dropped, or a file in such a folder or archive.
 #[derive(Debug, Deserialize)]
 pub struct ClassFile {
@@ -49,6 +52,8 @@ pub struct Entry {
     pub replay: Option<(Rc<Replay>, Rc<str>)>,
     /// See [`Work::needs_exercise`].
     pub needs_exercise: bool,
+    /// Whether it is among [`Results::accepted`].
+    pub is_accepted: bool,
 }
 
 /// The part that a result has in a renamed copy.
@@ -80,7 +85,13 @@ impl Entry {
     }
 
     fn graded(&self) -> Graded<'_> {
-        Graded { file: &self.file, grade: &self.grade, marks: &self.marks }
+        Graded { file: &self.file, grade: &self.grade, marks: &self.marks, is_accepted: self.is_accepted }
+    }
+
+    /// Returns the number of tries at the value with this index in a step, or with `None` at the step's question.
+    pub fn tries(&self, step: usize, goal: Option<usize>) -> usize {
+        let found = self.marks.tries.iter().find(|tries| (tries.step, tries.goal) == (step, goal));
+        found.map_or(0, |tries| tries.count)
     }
 
     /// Returns the learner's name, or else the file's.
@@ -111,6 +122,8 @@ pub struct Results {
     next_id: u32,
     /// The teacher's copies that the files are graded against.
     pub library: Vec<String>,
+    /// The [`Marks::digest`] of each result that the teacher has accepted. A later one under the same name has another.
+    pub accepted: Vec<String>,
     /// The browser refused to store some of the files.
     pub unsaved: bool,
     /// Whether the teacher has chosen the gradebook or one exercise.
@@ -137,7 +150,9 @@ pub enum ResultsAction {
     Show(String, String),
     /// Sets [`Results::selected`].
     Select((u32, usize)),
-    /// Removes all files.
+    /// Accepts the results with these digests, or with `false` takes that back.
+    Accept(Vec<String>, bool),
+    /// Removes all files, and their acceptance.
     Clear,
 }
 
@@ -161,6 +176,7 @@ impl Results {
         for (entry, (_, grade)) in entries.iter_mut().zip(rows) {
             entry.replay.take_if(|_| grade.refused.is_some());
             entry.grade = grade;
+            entry.is_accepted = entry.marks.digest.as_ref().is_some_and(|own| self.accepted.contains(own));
         }
         for (copy, original) in renamed_copies(&entries.iter().map(Entry::graded).collect::<Vec<_>>()) {
             entries[copy].copying = Some(Copying::MadeUnder(entries[original].name().to_owned()));
@@ -202,6 +218,7 @@ impl File {
                 copying: None,
                 replay: replay.map(|(text, replay)| (Rc::new(replay), text)),
                 needs_exercise,
+                is_accepted: false,
             }
         };
         self.entries = Some(work.into_iter().enumerate().map(entry).collect());
@@ -260,6 +277,12 @@ impl Results {
                 (r.gradebook, r.shown, r.selected) = (Some(false), Some((id, digest)), None)
             }
             ResultsAction::Select(id) => r.selected = Some(id),
+            ResultsAction::Accept(digests, is_accepted) => {
+                r.accepted.retain(|other| !digests.contains(other));
+                if is_accepted {
+                    r.accepted.extend(digests);
+                }
+            }
             ResultsAction::Clear => {
                 r = Results { next_id: r.next_id, library: r.library, ..Results::default() }
             }
@@ -320,6 +343,23 @@ mod tests {
         for name in plain.map(|column| t.s(column).to_owned()).into_iter().chain(numbered) {
             assert!(header.contains(&name), "{name}");
         }
+    }
+
+    #[test]
+    fn acceptance_is_of_one_result_and_can_be_taken_back() {
+        let steps = vec![protocol::teach::Claim { goals: vec![true], ..Default::default() }];
+        let work = Work {
+            grade: Grade { steps, unverified: Some("edited".into()), ..Grade::default() },
+            marks: Marks { is_started: true, digest: Some("a".into()), ..Marks::default() },
+            ..Work::default()
+        };
+        let mut results = graded(add(Rc::default(), "a.json"), Ok(JobResult::Grade(vec![work])));
+        let totals = [("b", true), ("a", true), ("a", false)].map(|(digest, is_accepted)| {
+            results = results.clone().reduce(ResultsAction::Accept(vec![digest.into()], is_accepted));
+            gradebook(&results.entries()).learners[0].total()
+        });
+        assert_eq!(totals, [None, Some(1), None]);
+        assert!(results.reduce(ResultsAction::Clear).accepted.is_empty());
     }
 
     #[test]

@@ -15,6 +15,8 @@ pub enum ShowOrigin {
     Lesson(String, usize),
     /// A link.
     Link,
+    /// A reload of the page, at the slide with this index.
+    Reload(usize),
 }
 
 /// How the cluster is getting to the slide.
@@ -31,6 +33,8 @@ pub enum Motion {
 /// A presentation whose cluster is running.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Show {
+    /// What is presented, for a reload.
+    pub script: Ptr<Script>,
     /// Its slides.
     pub deck: Ptr<Deck>,
     /// Where it returns to.
@@ -104,16 +108,29 @@ impl Slides {
             (SlideAction::Prepared(script, deck), _) => {
                 let wanted = self.preparing.take_if(|(wanted, _)| *wanted == script);
                 if let Some(((_, origin), deck)) = wanted.zip(deck) {
-                    let step = if let ShowOrigin::Lesson(_, step) = origin { step } else { 0 };
-                    let index =
-                        deck.slides.iter().position(|slide| usize::from(slide.step) == step).unwrap_or(0);
-                    self.starting = Some(Show { deck: Ptr::new(deck), origin, index, motion: Motion::Jump });
+                    let index = match origin {
+                        ShowOrigin::Lesson(_, step) => {
+                            deck.slides.iter().position(|slide| usize::from(slide.step) == step).unwrap_or(0)
+                        }
+                        ShowOrigin::Reload(index) => index.min(deck.slides.len() - 1),
+                        ShowOrigin::Teach(_) | ShowOrigin::Link => 0,
+                    };
+                    let deck = Ptr::new(deck);
+                    self.starting = Some(Show { script, deck, origin, index, motion: Motion::Jump });
                 }
             }
             (_, None) => {}
             (SlideAction::Forward, Some(show)) => show.press(true, progress),
             (SlideAction::Back, Some(show)) => show.press(false, progress),
             (SlideAction::Arrived, Some(show)) => show.motion = Motion::Still,
+        }
+    }
+
+    /// Returns the index of the slide that a reload returns to.
+    pub fn place(&self) -> Option<usize> {
+        match &self.preparing {
+            Some((_, ShowOrigin::Reload(index))) => Some(*index),
+            _ => self.starting.as_ref().or(self.show.as_ref()).map(|show| show.index),
         }
     }
 
@@ -132,7 +149,8 @@ mod tests {
     fn after<const N: usize>(duration: u32, event: u64, actions: [SlideAction; N]) -> (usize, Motion) {
         let deck =
             Ptr::new(Deck { slides: vec![Slide { duration, ..Slide::default() }; 4], ..Deck::default() });
-        let show = Some(Show { deck, origin: ShowOrigin::Link, index: 1, motion: Motion::Still });
+        let script = Ptr::new(Script::Exercise(String::new()));
+        let show = Some(Show { script, deck, origin: ShowOrigin::Link, index: 1, motion: Motion::Still });
         let (mut slides, progress) =
             (Slides { show, ..Slides::default() }, RunProgress { event, ..RunProgress::default() });
         actions.into_iter().for_each(|action| slides.apply(action, &progress));

@@ -78,6 +78,10 @@ pub struct Frame {
     pub palette: bool,
     /// Presenter mode is on.
     pub presenting: bool,
+    /// In it, the screen is blank.
+    pub is_blank: bool,
+    /// In it, the caption says what the next press does, and lists the keys.
+    pub shows_cues: bool,
     /// The view is being saved as a picture.
     pub in_picture: bool,
     /// How many steps larger or smaller than usual it shows everything.
@@ -99,6 +103,8 @@ impl Default for Frame {
             expanded: false,
             palette: false,
             presenting: false,
+            is_blank: false,
+            shows_cues: false,
             in_picture: false,
             size: 0,
             lesson: LessonDock::default(),
@@ -133,6 +139,10 @@ pub enum FrameAction {
     Picture(bool),
     /// Changes [`Frame::size`] by this many steps.
     Resize(i8),
+    /// Blanks the screen of a presentation, or shows it again.
+    Blank(bool),
+    /// Shows or hides the presenter's cues.
+    Cues(bool),
     /// Toggles [`LessonDock::all_controls`].
     ToggleAllControls,
     /// A lesson shows another step.
@@ -180,7 +190,9 @@ impl Frame {
             FrameAction::Rows(id, rows) => self.lesson.rows[usize::from(id > 1)] = rows,
             FrameAction::LessonHeight(height) => self.lesson.height = Some(height),
             FrameAction::Palette(open) => self.palette = open,
-            FrameAction::Present(on) => (self.presenting, self.drawer_open) = (on, !on),
+            FrameAction::Present(on) => (self.presenting, self.drawer_open, self.is_blank) = (on, !on, false),
+            FrameAction::Blank(on) => self.is_blank = on,
+            FrameAction::Cues(on) => self.shows_cues = on,
             FrameAction::Picture(on) => self.in_picture = on,
             FrameAction::Resize(steps) => self.size = (self.size + steps).clamp(-4, 3),
         }

@@ -67,6 +67,24 @@ impl View {
         }
     }
 
+    /// Reports whether something is selected in the current view, other than what it opens on.
+    pub(crate) fn has_selected_item(&self, path: &Path) -> bool {
+        let (cluster, picked) = (&self.cluster, self.picked(path).map(|selection| selection.kind()));
+        match self.view_kind {
+            ViewKind::Overview => {
+                !matches!(self.stepper.position(path), StepperPosition::Latest | StepperPosition::Opening)
+            }
+            ViewKind::Changes => picked == Some(SelectionKind::Write),
+            ViewKind::Bytes => picked == Some(SelectionKind::Bytes),
+            ViewKind::Keys => picked == Some(SelectionKind::Revision),
+            ViewKind::Metrics => picked == Some(SelectionKind::Metric),
+            ViewKind::Raft => cluster.raft.selected != Selected::Write,
+            ViewKind::Cache => !matches!(cluster.cache.panel, CachePanel::Tab(_)),
+            ViewKind::Storage => cluster.storage.page.is_some(),
+            ViewKind::Encryption | ViewKind::Sizing => false,
+        }
+    }
+
     /// Returns what an action selects, if it is a selection that a find action can ask for.
     pub(crate) fn pick(&self, action: &ViewAction) -> Option<Pick> {
         let text = |key: &[u8]| String::from_utf8_lossy(key).into_owned();
@@ -158,8 +176,8 @@ impl View {
         }
         match selection.tab {
             Some(ViewTab::Overview(tab)) => {
-                let ViewSelection { key, field, cache, .. } = selection.clone();
-                self.cluster.picture = PictureSelection { tab, key, field, cache };
+                let ViewSelection { key, field, cache, revision, .. } = selection.clone();
+                self.cluster.picture = PictureSelection { tab, key, field, cache, revision };
             }
             Some(ViewTab::Encryption(tab)) => self.cluster.encryption.apply(EncryptionAction::Tab(tab)),
             Some(ViewTab::Storage(tab)) => self.cluster.storage.apply(StorageAction::Tab(tab)),
@@ -250,6 +268,14 @@ mod tests {
         let stage =
             ViewSelection { view: Some(ViewKind::Keys), key: "/a".into(), ..ViewSelection::default() };
         assert_eq!(picked(vec![key(), ViewAction::Lesson(Box::new(stage), vec![revision])]), None);
+    }
+
+    #[test]
+    fn a_selection_counts_only_in_its_own_view() {
+        let view = Rc::new(View::new("", "")).reduce(ViewAction::Changes(ChangesAction::Select(7)));
+        let selected = [ViewKind::Changes, ViewKind::Overview, ViewKind::Keys, ViewKind::Cache]
+            .map(|view_kind| View { view_kind, ..(*view).clone() }.has_selected_item(&Path::default()));
+        assert_eq!(selected, [true, false, false, false]);
     }
 
     #[test]

@@ -18,6 +18,8 @@ pub struct PictureSelection {
     pub field: String,
     /// The resource whose watch cache is listed beside the keys, or nothing.
     pub cache: String,
+    /// The revision at which the history opens; `None` for the latest.
+    pub revision: Option<i64>,
 }
 
 /// Says what a member has. Only one that is in contact with a working leader is known to have everything.

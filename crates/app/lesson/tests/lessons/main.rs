@@ -5,6 +5,8 @@
 //!
 //! `main` lists the tests; `#[test]` has no effect in this file.
 
+mod presenting;
+
 use lesson::Rules;
 use libtest_mimic::{Arguments, Failed, Trial};
 use protocol::lesson::{Lang, Track};
@@ -45,7 +47,7 @@ fn main() -> ExitCode {
         Trial::test("a_lesson_builds_on_earlier_ones", a_lesson_builds_on_earlier_ones),
         Trial::test("half_of_the_actions_are_the_learners_own", half_of_the_actions_are_the_learners_own),
         Trial::test("template_is_valid", || {
-            check(&include_str!("../new.yaml").replace("id: NAME", "id: new"))
+            check(&include_str!("../../new.yaml").replace("id: NAME", "id: new"))
         }),
     ]);
     libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
@@ -64,10 +66,11 @@ fn check(text: &str) -> Result<(), Failed> {
     if problems.is_empty() { Ok(()) } else { Err(problems.join("\n").into()) }
 }
 
-/// Checks that every press of a lesson's presentation works, and has something to read.
+/// Checks that every press of a lesson's presentation works, says something, and needs no earlier one.
 fn present(text: String) -> Result<(), Failed> {
-    let deck =
-        lesson::slides::deck(&Script::Exercise(text), Lang::En).map_err(|refusal| format!("{refusal:?}"))?;
+    let script = Script::Exercise(text);
+    let deck = lesson::slides::deck(&script, Lang::En).map_err(|refusal| format!("{refusal:?}"))?;
+    presenting::assert_any_route_gives_the_same(&script, &deck);
     let wrong =
         deck.slides.iter().find(|slide| slide.failure.is_some() || slide.caption == Caption::default());
     wrong.map_or(Ok(()), |slide| Err(format!("{slide:#?}").into()))
