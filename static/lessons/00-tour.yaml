@@ -41,6 +41,10 @@ steps:
       en: In the editor, choose a color that you like, and press Apply
       ko: 편집기에서 좋아하는 색을 쓰고 ‘적용’을 누르세요
       ja: エディターで好きな色を書いて、「適用」を押してください
+    caption:
+      en: We choose `purple`, and apply the file.
+      ko: "`purple`로 바꾸고 파일을 적용합니다."
+      ja: "`purple`に変えて、ファイルを適用します。"
     hints: &editor
     - en: The editor is below the picture. Any word will do.
       ko: 편집기는 그림 아래에 있습니다. 어떤 단어든 괜찮습니다.
@@ -104,6 +108,11 @@ steps:
       en: Change the color in the editor, and apply the file again
       ko: 편집기에서 색을 바꾸고 파일을 다시 적용하세요
       ja: エディターで色を変更し、もう一度適用してください
+    reveals: true
+    caption:
+      en: We apply a second color.
+      ko: 두 번째 색상을 적용합니다.
+      ja: 2つ目の色を適用します。
     hints: *editor
     solution: &orange
     - {file: ~/shop.yaml, text: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\ndata:\n  color: orange\n"}
@@ -221,6 +230,7 @@ steps:
     en: A Deployment asks Kubernetes to run the shop's web server.
     ko: 디플로이먼트는 상점의 웹 서버를 실행하도록 쿠버네티스에 요청합니다.
     ja: Deploymentは、ショップのウェブサーバーを動かすようKubernetesに依頼します。
+  figure: {view: overview, tab: keys, key: /registry/deployments/default/}
   stage: {view: changes}
   predict:
     question:
@@ -243,6 +253,11 @@ steps:
       en: Create the Deployment.
       ko: 디플로이먼트를 생성하세요.
       ja: Deploymentを作成してください。
+    caption:
+      en: Each mark is a write.
+      ko: 표시 하나가 쓰기 하나입니다.
+      ja: 印の1つ1つが書き込みです。
+    figure: {view: changes}
     cel: objects("deployments.apps", "default").exists(d, has(d.status.availableReplicas))
   advice: [*majority]
   claims:
@@ -292,9 +307,9 @@ recap:
   - en: Each member has a copy, so etcd survives the crash of one, even the leader.
     ko: 멤버마다 사본이 있으므로, 리더를 포함해 하나가 멈춰도 etcd는 계속 동작합니다.
     ja: 各メンバーがコピーを持つため、リーダーを含むどの1台が落ちてもetcdは動き続けます。
-  - en: The full picture divides this path into nine *phases*. Lessons after the first hour look inside them.
-    ko: 전체 그림은 이 경로를 9개의 *단계*(phase)로 나눕니다. 각 단계는 핵심 실습 다음에 자세히 살펴봅니다.
-    ja: 詳しい図では、この経路を9つの*フェーズ*(phase)に分けます。それぞれの中身は、基本レッスンの後で学びます。
+  - en: In full, this path has nine *phases*. Lessons after the first hour look inside them.
+    ko: 자세히 보면 이 경로는 9개의 *단계*(phase)로 나뉩니다. 각 단계는 핵심 실습 다음에 자세히 살펴봅니다.
+    ja: 詳しく見ると、この経路は9つの*フェーズ*(phase)に分かれます。それぞれの中身は、基本レッスンの後で学びます。
   commands:
   - kubectl apply -f FILE
   - kubectl get configmap NAME -o yaml

@@ -32,9 +32,9 @@ steps:
     ko: "`pod.yaml` 파일은 상점의 결제를 담당하는 파드를 정의합니다. 파일은 여덟 줄입니다."
     ja: "`pod.yaml`は、ショップのレジ機能を担うPodの定義です。ファイルは8行です。"
   caption:
-    en: Eight lines describe the Pod for the shop's checkout.
-    ko: 여덟 줄짜리 파일이 상점의 결제용 파드를 정의합니다.
-    ja: 8行のファイルに、ショップの会計用のPodが書かれています。
+    en: The eight lines of `pod.yaml` describe the Pod for the shop's checkout.
+    ko: "`pod.yaml` 파일의 여덟 줄이 상점의 결제용 파드를 설명합니다."
+    ja: "`pod.yaml`の8行が、ショップの会計用のPodを表します。"
   stage: {view: overview, tab: keys, key: /registry/pods/default/, field: status.phase, open: ~/pod.yaml}
   predict:
     question:
@@ -52,6 +52,10 @@ steps:
   actions:
   - goal: readable("/registry/pods/default/checkout")
     text: {en: Apply `pod.yaml`, ko: "`pod.yaml` 파일을 적용하세요", ja: "`pod.yaml`を適用してください"}
+    caption:
+      en: We apply the file, and etcd gets a key.
+      ko: 파일을 적용하면 etcd에 키가 생깁니다.
+      ja: ファイルを適用すると、etcdにキーができます。
     hints:
     - en: Press Apply in the editor, or run `kubectl apply -f pod.yaml`.
       ko: 편집기에서 ‘적용’을 누르거나 `kubectl apply -f pod.yaml` 명령을 실행하세요.
@@ -64,6 +68,10 @@ steps:
       en: Print the stored Pod as YAML, and compare its length
       ko: 저장된 파드를 YAML로 출력해 길이를 비교하세요
       ja: 保存されたPodをYAMLで表示し、長さを比べてください
+    caption:
+      en: This is the stored Pod.
+      ko: 저장된 파드입니다.
+      ja: これが、保存されたPodです。
     hints:
     - en: "`kubectl get pod checkout -o yaml`"
       ko: "`kubectl get pod checkout -o yaml`"
@@ -97,6 +105,7 @@ steps:
     en: The file does not say whether a stopped Pod should restart.
     ko: 파일에는 멈춘 파드를 재시작할지가 적혀 있지 않습니다.
     ja: ファイルには、止まったPodを再起動するかどうかが書かれていません。
+  figure: {open: ~/pod.yaml}
   stage: {view: overview, tab: keys, key: /registry/pods/default/}
   actions:
   - run: kubectl get pod checkout -o yaml | grep restart
@@ -186,6 +195,10 @@ steps:
   - run: kubectl label pod checkout team=shop
     typed: true
     text: {en: Add the label `team`., ko: "`team` 레이블을 붙이세요.", ja: ラベル`team`を付けてください。}
+    caption:
+      en: The Pod gets the label `team`.
+      ko: 파드에 `team` 레이블을 붙입니다.
+      ja: Podにラベル`team`を付けます。
     cel: <<labeled>>
   - goal: >-
       new_requests.exists(r, r.resource == "pods" && r.command.contains("apply")) && <<pod>>.spec.containers[0].image != was.image
@@ -195,6 +208,10 @@ steps:
       en: In the editor, change the image to `nginx:1.29`, and apply
       ko: 편집기에서 이미지를 `nginx:1.29` 버전으로 바꾸고 적용하세요
       ja: エディターでイメージを`nginx:1.29`に変更し、適用してください
+    caption:
+      en: We apply a new image. The file has no label.
+      ko: 새 이미지를 적용합니다. 파일에는 레이블이 없습니다.
+      ja: 新しいイメージを適用します。ファイルにラベルはありません。
     hints:
     - {en: It is the last line of `pod.yaml`., ko: "`pod.yaml` 파일의 마지막 줄입니다.", ja: "`pod.yaml`の最後の行です。"}
     solution: &upgrade

@@ -111,6 +111,7 @@ steps:
       en: List the keys with the prefix `/registry/configmaps/shop`
       ko: 접두사가 `/registry/configmaps/shop`인 키를 나열하세요
       ja: プレフィックスが`/registry/configmaps/shop`のキーを表示してください
+    reveals: true
     hints:
     - {en: &get-keys-2 "`etcdctl get --keys-only --prefix /registry/configmaps/shop`", ko: *get-keys-2, ja: *get-keys-2}
     solution: &both [etcdctl get --keys-only --prefix /registry/configmaps/shop]
@@ -186,6 +187,7 @@ steps:
     en: A Service gives your shop an IP address, and here also a port on every Node. No other Service may get either.
     ko: 서비스는 상점에 IP 주소를 부여하고, 여기서는 모든 노드에 포트도 엽니다. 다른 서비스는 그 주소와 포트를 쓸 수 없습니다.
     ja: Serviceは、ショップにIPアドレスを割り当てます。ここでは各Nodeのポートも開きます。どちらも、ほかのServiceには使えません。
+  figure: {view: overview, tab: keys, key: /registry/services/specs/default/}
   stage: {view: changes}
   predict:
     question:
@@ -207,6 +209,7 @@ steps:
       en: Create such a Service, named `web`
       ko: 이런 서비스를 `web`이라는 이름으로 생성하세요
       ja: このようなServiceを、`web`という名前で作成してください
+    figure: {view: changes}
     cel: object("services", "default", "web").spec.ports[0].nodePort > 0
   - find: {write: {key: /registry/ranges/servicenodeports}}
     text:

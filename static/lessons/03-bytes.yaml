@@ -232,6 +232,7 @@ steps:
       en: List the ConfigMaps with kubectl
       ko: kubectl로 컨피그맵 목록을 조회하세요
       ja: kubectlでConfigMapのリストを取得してください
+    reveals: true
     hints:
     - {en: "`kubectl get configmaps`", ko: "`kubectl get configmaps`", ja: "`kubectl get configmaps`"}
     solution: &list [kubectl get configmaps]

@@ -58,6 +58,10 @@ steps:
       en: Print `prices` as YAML with kubectl
       ko: kubectl로 `prices` 컨피그맵을 YAML 형식으로 출력하세요
       ja: kubectlで、`prices`をYAML形式で表示してください
+    caption:
+      en: kubectl prints the stored ConfigMap.
+      ko: kubectl이 저장된 컨피그맵을 출력합니다.
+      ja: kubectlが、保存されたConfigMapを表示します。
     hints:
     - en: Run `kubectl get configmap prices -o yaml`.
       ko: "`kubectl get configmap prices -o yaml` 명령을 실행하세요."
@@ -71,9 +75,9 @@ steps:
       ko: 그림에서 가장 최근 리비전을 찾으세요. 출력에서 같은 번호가 있는 필드의 이름은 무엇인가요?
       ja: 図で最新のリビジョンを探してください。出力の中で、同じ番号が入っているフィールドの名前は何ですか。
     caption:
-      en: Which field has the number of the newest revision?
-      ko: 최신 리비전의 번호는 어느 필드에 있을까요?
-      ja: 最新のリビジョンの番号は、どのフィールドにあるでしょうか。
+      en: The new price has revision {string(<<prices>>.mod_revision)}. Which field has that number?
+      ko: 새 가격의 리비전은 {string(<<prices>>.mod_revision)}입니다. 이 번호는 어느 필드에 있을까요?
+      ja: 新しい価格のリビジョンは{string(<<prices>>.mod_revision)}です。この番号は、どのフィールドにあるでしょうか。
     hints:
     - {en: Enter the word before that number., ko: 그 번호 앞의 단어를 입력하세요., ja: その番号の前にある単語を入力してください。}
     wrong:
@@ -107,7 +111,7 @@ steps:
     ja: "`order-1`のマグカップが返品されました。この図では、以前のリビジョンの時点のetcdを表示できます。"
   caption:
     en: A customer returns the mug of `order-1`.
-    ko: 고객이 `order-1` 주문의 머그잔을 반품합니다.
+    ko: 손님이 `order-1` 주문의 머그잔을 반품합니다.
     ja: 客が`order-1`のマグカップを返品します。
   stage: &history-picture {view: overview, tab: history, key: /registry/configmaps/default/, field: data}
   remember:
@@ -118,7 +122,7 @@ steps:
       en: Choose the revision at which `order-1` was written. What did a mug cost then?
       ko: "`order-1` 주문이 저장된 리비전을 선택하세요. 그때 머그컵은 얼마였나요?"
       ja: "`order-1`が保存されたリビジョンを選んでください。その時点のマグカップの価格はいくらですか。"
-    reveal: {view: overview, tab: history, key: /registry/configmaps/default/, field: data, revision: was.order}
+    figure: {view: overview, tab: history, key: /registry/configmaps/default/, field: data, revision: was.order}
     caption:
       en: What did a mug cost when `order-1` was written?
       ko: "`order-1` 주문이 저장될 때 머그잔은 얼마였을까요?"
@@ -178,7 +182,7 @@ steps:
       en: Look for `order-2` in the picture. At which revision can you read it?
       ko: 그림에서 `order-2` 주문을 찾아보세요. 몇 번 리비전에서 읽을 수 있나요?
       ja: 図の中で`order-2`を探してください。どのリビジョンなら読めますか。
-    reveal: {view: overview, tab: history, key: /registry/configmaps/default/, field: data, revision: was.gone}
+    figure: {view: overview, tab: history, key: /registry/configmaps/default/, field: data, revision: was.gone}
     caption:
       en: At which revision can `order-2` be read?
       ko: "`order-2` 주문은 어느 리비전에서 읽을 수 있을까요?"
@@ -243,12 +247,21 @@ steps:
   - run: etcdctl compact {<<prices>>.mod_revision}
     typed: true
     text: {en: Compact up to your price change., ko: 가격을 바꾼 리비전까지 컴팩션하세요., ja: 価格を変更したリビジョンまで、コンパクションしてください。}
+    reveals: true
+    caption:
+      en: We compact up to the newest price.
+      ko: 최신 가격의 리비전까지 컴팩션합니다.
+      ja: 最新の価格のリビジョンまで、コンパクションします。
     cel: compacted > was.gone
   - goal: new_etcd_requests.exists(r, r.revision > 0 && r.message.contains("compacted"))
     text:
       en: Read `order-2` at revision {was.gone} with etcdctl again
       ko: etcdctl로 리비전 {was.gone}의 `order-2` 주문을 다시 읽으세요
       ja: etcdctlで、リビジョン{was.gone}の`order-2`をもう一度読み込んでください
+    caption:
+      en: The deleted `order-2` can no longer be read.
+      ko: 삭제된 `order-2`는 이제 읽을 수 없습니다.
+      ja: 削除された`order-2`は、もう読み込めません。
     hints:
     - en: Run `etcdctl get /registry/configmaps/default/order-2 --rev={was.gone}`.
       ko: "`etcdctl get /registry/configmaps/default/order-2 --rev={was.gone}` 명령을 실행하세요."

@@ -46,7 +46,10 @@ steps:
       en: Read `bob.yaml`. Which revision did Bob copy?
       ko: "`bob.yaml` 파일을 읽어 보세요. Bob이 복사한 리비전은 몇 번일까요?"
       ja: "`bob.yaml`を読んで、Bobがコピーしたリビジョンを入力してください。"
-    caption: {en: "Which revision did Bob copy?", ko: "Bob이 복사한 리비전은 몇 번일까요?", ja: Bobがコピーしたのは、どのリビジョンでしょうか。}
+    caption:
+      en: This is `bob.yaml`. Which revision did Bob copy?
+      ko: "`bob.yaml` 파일입니다. Bob은 어느 리비전을 복사했을까요?"
+      ja: これは`bob.yaml`です。Bobは、どのリビジョンをコピーしたでしょうか。
     wrong:
     - enter: <<stored>>.mod_revision
       why:
@@ -88,7 +91,10 @@ steps:
     en: Bob edited a different field than Alice did.
     ko: Bob이 고친 필드는 Alice가 고친 필드와 다릅니다.
     ja: Bobが編集したのは、Aliceとは別のフィールドです。
-  caption: {en: Bob changed only the size., ko: Bob은 크기만 바꿨습니다., ja: Bobが変えたのはサイズだけです。}
+  caption:
+    en: In `bob.yaml`, Bob changed only the size.
+    ko: Bob은 `bob.yaml` 파일에서 크기만 바꿨습니다.
+    ja: Bobが`bob.yaml`で変えたのは、サイズだけです。
   stage: *copy
   predict:
     question:

@@ -23,9 +23,10 @@ steps:
     ko: 상점에 다시 웹 서버가 필요합니다. 그림에서 행은 오브젝트를, 기호는 쓰기를 나타냅니다. 속이 빈 기호는 다른 쓰기보다 늦어 저장되지 않은 쓰기, 즉 *충돌*입니다.
     ja: ショップには、再びWebサーバーが必要です。図の行はオブジェクトを、印は書き込みを表します。白抜きの印は*競合*で、別の書き込みに先を越されて保存されなかったものです。
   caption:
-    en: The shop needs a web server. Each row will be an object, and each mark a write.
-    ko: 상점에 웹 서버가 필요합니다. 행 하나는 오브젝트, 표시 하나는 쓰기입니다.
-    ja: ショップにウェブサーバーが必要です。各行はオブジェクト、各印は書き込みを表します。
+    en: The shop needs a web server. We create only a Deployment.
+    ko: 상점에 웹 서버가 필요합니다. 디플로이먼트만 생성합니다.
+    ja: ショップにウェブサーバーが必要です。作成するのはDeploymentだけです。
+  figure: &pods {view: overview, tab: keys, key: /registry/pods/default/, field: status.phase}
   stage: {view: changes}
   actions:
   - goal: <<pods>>.exists(p, p.status.phase == "Running")
@@ -33,6 +34,11 @@ steps:
       en: Create a Deployment named `web`. In the tour, that was `kubectl create deployment NAME --image=nginx`.
       ko: "`web` 디플로이먼트를 생성하세요. 둘러보기에서 쓴 명령은 `kubectl create deployment NAME --image=nginx`입니다."
       ja: "`web`という名前のDeploymentを作成してください。ツアーで使ったコマンドは、`kubectl create deployment NAME --image=nginx`です。"
+    caption:
+      en: Each row is an object, and each mark a write.
+      ko: 행 하나는 오브젝트, 표시 하나는 쓰기입니다.
+      ja: 各行はオブジェクト、各印は書き込みを表します。
+    figure: &writes {view: changes}
     hints:
     - en: Run `kubectl create deployment web --image=nginx`.
       ko: "`kubectl create deployment web --image=nginx` 명령을 실행하세요."
@@ -86,6 +92,7 @@ steps:
     en: Controllers keep watching after their work is done.
     ko: 컨트롤러는 일을 마친 뒤에도 계속 지켜봅니다.
     ja: コントローラーは、仕事を終えた後も監視を続けます。
+  figure: *pods
   stage: {view: changes}
   remember:
     names: <<pods>>.map(p, p.metadata.name)
@@ -104,10 +111,12 @@ steps:
   - run: kubectl delete pod {was.names[0]}
     typed: true
     text: {en: Delete the Pod., ko: 파드를 삭제하세요., ja: Podを削除してください。}
+    figure: *writes
     cel: <<pods>>.exists(p, !(p.metadata.name in was.names)) && was.names.exists(name, key("/registry/pods/default/" + name) == null)
   - run: kubectl get pods
     typed: true
     text: {en: "List the Pods, and compare the names.", ko: 파드 목록을 조회해 이름을 비교하세요., ja: Podの一覧を表示して、名前を比べてください。}
+    figure: *pods
     cel: <<listed>> && last_command.exists(c, !c.line.contains("delete") && c.output.contains("web-"))
   keep: [*running, *web]
   claims: ['size(<<pods>>) == size(was.names)']
@@ -121,6 +130,7 @@ steps:
     en: The *scheduler* chooses a node for each new Pod.
     ko: "*스케줄러*는 새 파드마다 노드를 고릅니다."
     ja: "*スケジューラー*は、新しいPodごとにノードを選びます。"
+  figure: *pods
   stage: {view: changes}
   predict:
     question:
@@ -142,12 +152,20 @@ steps:
       en: Suspend the scheduler, with the menu "Suspend" above the picture
       ko: 그림 위의 ‘일시 중단’ 메뉴에서 스케줄러를 일시 중단하세요
       ja: 図の上の「サスペンド」メニューで、スケジューラーをサスペンドしてください
+    caption:
+      en: The scheduler is suspended.
+      ko: 스케줄러가 일시 중단됩니다.
+      ja: スケジューラーをサスペンドします。
     hints:
     - {en: Its name is `kube-scheduler`., ko: 이름은 `kube-scheduler`입니다., ja: 名前は`kube-scheduler`です。}
     solution: [&pause {fault: pause, member: kube-scheduler}]
   - run: kubectl scale deployment web --replicas=3
     typed: true
     text: {en: Ask for three Pods., ko: 파드를 3개로 늘리세요., ja: Podを3個に増やしてください。}
+    caption:
+      en: We ask for three Pods.
+      ko: 파드 세 개를 요청합니다.
+      ja: Podを3つ要求します。
     cel: <<pending>> != [] && "kube-scheduler" in <<stopped>>
   - goal: <<listed>> && last_command.exists(c, c.output.contains("Pending"))
     text: {en: List the Pods again, ko: 파드 목록을 다시 조회하세요, ja: もう一度、Podの一覧を表示してください}
@@ -179,15 +197,21 @@ steps:
     ko: 노드마다 *kubelet*이라는 프로그램이 있어서, 그 노드의 파드를 시작하고 상태를 보고합니다.
     ja: 各ノードでは*kubelet*というプログラムが動き、そのノードのPodを起動して状態を報告します。
   caption:
-    en: Each node runs a *kubelet*, which starts its Pods. The scheduler now resumes.
-    ko: 노드마다 파드를 시작하는 *kubelet*이 있습니다. 이제 스케줄러가 재개됩니다.
-    ja: 各ノードでは、Podを起動する*kubelet*が動いています。ここでスケジューラーが再開します。
+    en: Each node runs a *kubelet*, which starts its Pods.
+    ko: 노드마다 파드를 시작하는 *kubelet*이 있습니다.
+    ja: 各ノードでは、Podを起動する*kubelet*が動いています。
+  figure: *pods
   stage: {view: changes}
   remember:
     waiting: <<pending>>.map(p, "/registry/pods/default/" + p.metadata.name)
   actions:
   - goal: changes.exists(c, c.key in was.waiting && c.writer == "kubelet")
     text: {en: Resume the scheduler, ko: 스케줄러를 재개하세요, ja: スケジューラーを再開してください}
+    caption:
+      en: The scheduler resumes.
+      ko: 스케줄러가 재개됩니다.
+      ja: スケジューラーが再開します。
+    figure: *writes
     hints:
     - en: Press "Resume kube-scheduler" above the picture.
       ko: 그림 위의 ‘kube-scheduler 재개’를 누르세요.

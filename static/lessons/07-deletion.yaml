@@ -136,6 +136,7 @@ steps:
     en: "The Pod `solo` has no finalizer, but its containers get time to stop: a *grace period*."
     ko: "`solo` 파드에는 파이널라이저가 없지만, 컨테이너가 종료할 시간인 *유예 기간*(grace period)이 주어집니다."
     ja: Pod `solo`にファイナライザーはありませんが、コンテナには終了のための*猶予期間*(grace period)があります。
+  figure: &pods {view: overview, tab: keys, key: /registry/pods/default/, field: status.phase}
   stage: {view: changes, key: /registry/pods/default/solo}
   predict:
     question:
@@ -154,6 +155,7 @@ steps:
   actions:
   - goal: changes.exists(c, c.key == "/registry/pods/default/solo" && c.type == "delete" && c.writer == "kubelet")
     text: {en: Delete the Pod `solo`, ko: "`solo` 파드를 삭제하세요", ja: Pod `solo`を削除してください}
+    figure: {view: changes, key: /registry/pods/default/solo}
     hints:
     - {en: &delete-pod-2 "`kubectl delete pod solo`", ko: *delete-pod-2, ja: *delete-pod-2}
     solution: &pod [kubectl delete pod solo]
@@ -197,6 +199,7 @@ steps:
     en: The Deployment `web` owns a ReplicaSet, which owns a Pod. Each names its owner in `metadata.ownerReferences`.
     ko: "`web` 디플로이먼트는 레플리카셋을, 레플리카셋은 파드를 소유합니다. 소유자는 `metadata.ownerReferences`에 적혀 있습니다."
     ja: Deployment `web`はReplicaSetを、ReplicaSetはPodを所有しています。所有者は`metadata.ownerReferences`に書かれています。
+  figure: *pods
   stage: {view: changes}
   predict:
     question:
@@ -215,6 +218,7 @@ steps:
   actions:
   - goal: key("/registry/deployments/default/web") == null && size(keys("/registry/pods/default/web-")) == 0
     text: {en: Delete the Deployment `web`, ko: "`web` 디플로이먼트를 삭제하세요", ja: Deployment `web`を削除してください}
+    figure: {view: changes}
     hints:
     - {en: &delete-deployment-3 "`kubectl delete deployment web`", ko: *delete-deployment-3, ja: *delete-deployment-3}
     solution: &owner [kubectl delete deployment web]

@@ -100,6 +100,7 @@ steps:
     en: "In the definition, exactly one version has `storage: true`."
     ko: "정의에서는 한 버전만 `storage: true`입니다."
     ja: "定義では、1つのバージョンだけが`storage: true`です。"
+  figure: {open: ~/toys.yaml, line: 11}
   stage: {view: overview, tab: keys, key: /registry/example.com/toys/, field: apiVersion, open: ~/toys.yaml, line: 11}
   predict:
     question:
@@ -221,6 +222,10 @@ steps:
     cel: <<definition>>.status.storedVersions == ["v1"]
   - goal: <<definition>>.spec.versions.all(v, v.name == "v1")
     text: {en: Apply the file again, ko: 파일을 다시 적용하세요, ja: ファイルをもう一度適用してください}
+    caption:
+      en: Now the version can be removed.
+      ko: 이제 이 버전을 제거할 수 있습니다.
+      ja: これで、バージョンを削除できます。
     hints:
     - {en: &apply-f-3 "`kubectl apply -f toys.yaml`", ko: *apply-f-3, ja: *apply-f-3}
     solution: &again [kubectl apply -f toys.yaml]

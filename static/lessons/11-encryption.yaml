@@ -124,12 +124,21 @@ steps:
       en: Turn encryption on, and watch the API server get its key
       ko: 암호화를 켜고, API 서버에 암호화 키가 생기는지 확인하세요
       ja: 暗号化を有効にし、APIサーバーに暗号鍵が追加されることを確認してください
+    caption:
+      en: Encryption is now on, and the API server has a key.
+      ko: 이제 암호화가 켜졌고, API 서버에 암호화 키가 있습니다.
+      ja: 暗号化が有効になり、APIサーバーが暗号鍵を持ちました。
+    figure: {view: overview, tab: keys, key: /registry/secrets/default/, field: data}
     cel: <<encrypting>> && apiservers[0].ready
   - goal: <<others>>.exists(k, key(k).provider != "" && readable(k))
     text:
       en: Create a second Secret, `mail`
       ko: 두 번째 시크릿 `mail`을 생성하세요
       ja: 2つ目のSecret `mail`を作成してください
+    caption:
+      en: We create a second Secret, `mail`.
+      ko: 두 번째 시크릿 `mail`을 생성합니다.
+      ja: 2つ目のSecret、`mail`を作成します。
     hints:
     - {en: &create "`kubectl create secret generic mail --from-literal=token=xyz789`", ko: *create, ja: *create}
     solution: &mail [kubectl create secret generic mail --from-literal=token=xyz789]
@@ -139,6 +148,10 @@ steps:
       en: Read it with etcdctl too, and look for its token
       ko: 이 시크릿도 etcdctl로 읽고 토큰을 찾아보세요
       ja: これもetcdctlで読み込み、トークンを探してください
+    caption:
+      en: etcdctl finds no token in it.
+      ko: etcdctl로 읽어도 토큰이 보이지 않습니다.
+      ja: etcdctlで読んでも、トークンは見つかりません。
     hints:
     - en: "`etcdctl get /registry/secrets/default/mail`"
       ko: "`etcdctl get /registry/secrets/default/mail`"
@@ -189,6 +202,10 @@ steps:
       en: Give the Secret `payment` any label
       ko: "`payment` 시크릿에 아무 레이블이나 붙이세요"
       ja: Secret `payment`に、好きなラベルを付けてください
+    caption:
+      en: With its label, `payment` is written again.
+      ko: 레이블을 붙이면 `payment` 시크릿이 다시 저장됩니다.
+      ja: ラベルを付けると、`payment`が書き直されます。
     hints:
     - {en: &label "`kubectl label secret payment safe=yes`", ko: *label, ja: *label}
     solution: &labeled [kubectl label secret payment safe=yes]
@@ -227,7 +244,7 @@ steps:
       en: At which revision could you read the token of `payment`?
       ko: 몇 번 리비전에서 `payment` 시크릿의 토큰을 읽을 수 있을까요?
       ja: どのリビジョンなら、`payment`のトークンを読めるでしょうか。
-    reveal: {view: overview, tab: history, key: /registry/secrets/default/, field: data, revision: '<<plain>>[0]'}
+    figure: {view: overview, tab: history, key: /registry/secrets/default/, field: data, revision: '<<plain>>[0]'}
     caption:
       en: At which revision can the token be read?
       ko: 토큰은 어느 리비전에서 읽을 수 있을까요?
@@ -240,6 +257,10 @@ steps:
   - run: etcdctl get /registry/secrets/default/payment --rev={string(<<plain>>[0])}
     typed: true
     text: {en: Read it from etcd., ko: 토큰을 etcd에서 읽으세요., ja: トークンをetcdから読み込んでください。}
+    caption:
+      en: etcdctl reads that revision, without any key.
+      ko: etcdctl은 암호화 키 없이 그 리비전을 읽습니다.
+      ja: etcdctlは、暗号鍵なしでそのリビジョンを読み込みます。
     cel: new_etcd_requests.exists(r, r.revision > 0 && <<payment>> in r.keys && key(<<payment>>, r.revision).provider == "")
   keep: [*kept, *encrypting]
   claims: ['key(<<payment>>).provider != "" && <<plain>> != []']

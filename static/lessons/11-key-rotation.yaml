@@ -52,20 +52,28 @@ steps:
 
       エディターには、暗号化の方式である*プロバイダー*`aescbc`の暗号鍵が並んでいます。先頭の鍵で書き込み、読み込みにはすべての鍵を使います。
   caption:
-    en: "The encryption key `key1` may have leaked. We add `key2` before it: the first key writes, and every key reads."
-    ko: 암호화 키 `key1`이 유출되었을지도 모릅니다. 그 앞에 `key2`를 추가합니다. 첫 번째 것으로 암호화하고, 복호화에는 모두 사용합니다.
-    ja: 暗号鍵`key1`が漏れたかもしれません。その前に`key2`を追加します。先頭の鍵で暗号化し、復号にはすべての鍵を使います。
+    en: The encryption key `key1` may have leaked. Both Secrets use it.
+    ko: 암호화 키 `key1`이 유출되었을지도 모릅니다. 두 시크릿 모두 이를 사용합니다.
+    ja: 暗号鍵`key1`が漏れたかもしれません。どちらのSecretも、この鍵を使っています。
   stage: {view: encryption, tab: values, key: /registry/secrets/default/payment, open: /etc/kubernetes/enc/encryption.yaml}
   remember: &secrets {revision: revision}
   actions:
   - run: head -c 32 /dev/urandom | base64
     text: {en: Generate 32 random bytes, ko: 무작위 32바이트를 생성하세요, ja: ランダムな32バイトを生成してください}
+    caption:
+      en: A new key is 32 random bytes.
+      ko: 새 암호화 키는 임의의 32바이트입니다.
+      ja: 新しい暗号鍵は、ランダムな32バイトです。
     cel: new_commands.exists(c, c.line.contains("rand") && c.status == 0 && c.output.matches("^[A-Za-z0-9+/]+=")) || <<writer>>.key_name != "key1"
   - goal: <<writer>>.provider != "" && <<writer>>.key_name != "key1" && !(<<writer>>.key_name in <<stale>>) && apiservers[0].ready
     text:
       en: "In the editor's tab, add them as `key2`, above `key1`. Press Save, and restart the API server: `pkill kube-apiserver`"
       ko: "편집기 탭에서 그 값을 `key1` 위에 `key2`로 추가하세요. 저장한 뒤 `pkill kube-apiserver` 명령으로 API 서버를 재시작하세요"
       ja: "エディターのタブで、その値を`key2`として`key1`の上に追加してください。保存したら、`pkill kube-apiserver`でAPIサーバーを再起動します"
+    caption:
+      en: We add `key2`, and restart the API server. The first key writes, and every key reads.
+      ko: "`key2`를 추가하고 API 서버를 재시작합니다. 첫 번째 암호화 키로 쓰고, 모든 암호화 키로 읽습니다."
+      ja: "`key2`を追加し、APIサーバーを再起動します。書き込みには先頭の鍵を、読み込みにはすべての鍵を使います。"
     hints:
     - en: Duplicate the line of `key1`. In the upper one, change the `name`, and paste the output as its `secret`.
       ko: "`key1` 줄을 복사해 두 줄로 만드세요. 윗줄의 `name` 값을 바꾸고 `secret` 자리에 출력을 붙여 넣으세요."
@@ -174,6 +182,10 @@ steps:
   actions:
   - goal: apiservers[0].ready && providers("secrets").all(p, p.key_name != "key1") && <<stale>> == []
     text: {en: Take `key1` away from the API server, ko: API 서버에서 `key1`을 제거하세요, ja: APIサーバーから`key1`を外してください}
+    caption:
+      en: We remove `key1`, and restart the API server.
+      ko: "`key1`을 제거하고 API 서버를 재시작합니다."
+      ja: "`key1`を削除し、APIサーバーを再起動します。"
     hints:
     - en: Delete its line, press Save, and run `pkill kube-apiserver`.
       ko: 그 줄을 지우고 저장한 뒤 `pkill kube-apiserver` 명령을 실행하세요.
@@ -182,6 +194,10 @@ steps:
     taps: [{text: {en: Remove it and restart, ko: 제거하고 재시작하기, ja: 外して再起動する}, moves: *remove}]
   - run: etcdctl get /registry/secrets/default/payment --rev={was.first} | head -c 56
     text: {en: Read an old revision, ko: 이전 리비전을 읽으세요, ja: 古いリビジョンを読んでください}
+    caption:
+      en: This is an old revision of `payment`.
+      ko: "`payment` 시크릿의 이전 리비전입니다."
+      ja: これは、`payment`の古いリビジョンです。
     cel: new_etcd_requests.exists(r, r.revision > 0 && "/registry/secrets/default/payment" in r.keys)
   keep:
   - *readable

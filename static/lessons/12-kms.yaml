@@ -168,6 +168,10 @@ steps:
       en: Let time pass, and watch the seed and the terminal
       ko: 시간을 진행하며 시드와 터미널을 지켜보세요
       ja: 時間を進めて、シードとターミナルに注目してください
+    caption:
+      en: Time passes, and the seed expires.
+      ko: 시간이 지나 시드가 만료됩니다.
+      ja: 時間が経ち、シードが期限切れになります。
   keep:
   - *payment
   - *provider

@@ -33,14 +33,18 @@ steps:
     ko: 리더는 모든 쓰기를 나머지 멤버인 *팔로워*(follower)에 보냅니다.
     ja: リーダーは、すべての書き込みを残りのメンバーである*フォロワー*(follower)に送ります。
   caption:
-    en: The leader sends each write to its *followers*. One of them crashes, and then the color changes.
-    ko: 리더는 모든 쓰기를 *팔로워*에게 보냅니다. 팔로워 하나가 멈춘 뒤 색상을 바꿉니다.
-    ja: リーダーは、書き込みを*フォロワー*に送ります。1台がクラッシュした後で、色を変えます。
+    en: The leader sends each write to its *followers*.
+    ko: 리더는 모든 쓰기를 *팔로워*에게 보냅니다.
+    ja: リーダーは、書き込みを*フォロワー*に送ります。
   stage: &editor {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color, open: ~/shop.yaml, line: 6}
   remember: {leader: leader}
   actions:
   - goal: size(<<down>>) == 1 && leader == was.leader
     text: {en: "Crash one follower, not the leader", ko: 리더가 아닌 팔로워 하나를 강제 종료하세요, ja: リーダー以外の1台(フォロワー)をクラッシュさせてください}
+    caption:
+      en: A follower crashes.
+      ko: 팔로워 하나가 비정상 종료됩니다.
+      ja: フォロワーの1台がクラッシュします。
     hints:
     - {en: Press Crash beside its name., ko: 이름 옆의 ‘강제 종료’를 누르세요., ja: 名前の横の「クラッシュ」を押してください。}
     solution: [{fault: crash, member: m3}]
@@ -49,6 +53,10 @@ steps:
       en: Change the shop's color in the editor, and press Apply
       ko: 편집기에서 상점의 색을 바꾸고 ‘적용’을 누르세요
       ja: エディターでショップの色を変更し、「適用」を押してください
+    caption:
+      en: The shop changes its color.
+      ko: 상점이 색상을 바꿉니다.
+      ja: ショップが色を変えます。
     stage: *editor
     hints:
     - {en: Replace `red` with `blue`., ko: "`red` 대신 `blue` 값을 쓰세요.", ja: "`red`を`blue`に書き換えてください。"}
@@ -85,9 +93,9 @@ steps:
     ko: 리더가 없으면 멤버 하나가 *후보*(candidate)가 되어 투표를 요청합니다. 이런 *리더 선출*(election)은 보통 1~2초면 끝나지만, 여기서는 느리게 진행됩니다.
     ja: リーダーがいなくなると、メンバーが*候補*(candidate)になって投票を求めます。この*リーダー選出*(election)は通常1〜2秒で終わりますが、ここではゆっくり進みます。
   caption:
-    en: Without a leader, a member becomes a *candidate* and asks for votes. This *election* is slowed down.
-    ko: 리더가 없으면 멤버가 *후보*가 되어 표를 요청합니다. 이 *리더 선출*은 느리게 보여 줍니다.
-    ja: リーダーがいないと、メンバーが*候補*になって票を求めます。この*リーダー選出*は、ゆっくり進めます。
+    en: Without a leader, a member becomes a *candidate*, and starts an *election*.
+    ko: 리더가 없으면 멤버가 *후보*가 되어 *리더 선출*을 시작합니다.
+    ja: リーダーがいないと、メンバーが*候補*になって*リーダー選出*を始めます。
   stage: {view: overview, tab: election, key: /registry/configmaps/default/shop, field: data.color}
   freeze: true
   remember:
@@ -112,6 +120,10 @@ steps:
   actions:
   - goal: was.leader in <<down>>
     text: {en: Crash the leader, ko: 리더를 강제 종료하세요, ja: リーダーをクラッシュさせてください}
+    caption:
+      en: The leader crashes.
+      ko: 리더가 비정상 종료됩니다.
+      ja: リーダーがクラッシュします。
     hints:
     - {en: "It is {was.leader}.", ko: "{was.leader} 멤버입니다.", ja: "{was.leader}です。"}
     solution: [{fault: crash, member: leader}]
@@ -120,11 +132,19 @@ steps:
       en: Restart the member that missed your write
       ko: 방금 한 쓰기를 받지 못한 멤버를 재시작하세요
       ja: 先ほどの書き込みを受け取っていないメンバーを再起動してください
+    caption:
+      en: "{was.missed} returns with the old color."
+      ko: "{was.missed} 멤버가 이전 색상을 가진 채 돌아옵니다."
+      ja: "{was.missed}が、古い色のまま復帰します。"
     hints:
     - {en: "It is {was.missed}.", ko: "{was.missed} 멤버입니다.", ja: "{was.missed}です。"}
     solution: [{fault: restart, member: m3}]
   - wait: raft.leader == was.other && was.missed in raft.in_sync && <<down>> == [was.leader]
     text: &election {en: Watch the election, ko: 리더 선출을 지켜보세요, ja: リーダー選出の様子を見てください}
+    caption:
+      en: They vote. Here, that is slowed down.
+      ko: 투표가 진행됩니다. 여기서는 느리게 보여 줍니다.
+      ja: 投票が行われます。ここでは、ゆっくり進めます。
   keep:
   - text: {en: "{was.missed} stays behind until the election", ko: "리더 선출 전까지 {was.missed} 멤버가 뒤처져 있음", ja: "リーダー選出まで{was.missed}が遅れたままである"}
     cel: members.exists(m, m.name == was.missed && m.revision < was.written) || leader == was.other
@@ -143,9 +163,9 @@ steps:
     ko: 손님이 주문하려고 합니다. 이제 그림은 어느 멤버에 `order-1` 컨피그맵이 있는지 보여 줍니다.
     ja: お客さんが注文しようとしています。ここからの図は、どのメンバーにConfigMap `order-1`があるかを示します。
   caption:
-    en: The last follower crashes, and then a customer orders.
-    ko: 마지막 팔로워가 멈춘 뒤 고객이 주문합니다.
-    ja: 最後のフォロワーがクラッシュし、その後で客が注文します。
+    en: A customer is about to place `order-1`.
+    ko: 손님이 `order-1` 주문을 넣으려고 합니다.
+    ja: お客さんが、注文`order-1`を作成しようとしています。
   stage: &order {view: overview, tab: copies, key: /registry/configmaps/default/order-1, field: metadata.name}
   status: true
   freeze: true
@@ -153,13 +173,24 @@ steps:
   actions:
   - goal: size(<<down>>) == 2 && !(was.leader in <<down>>)
     text: {en: Crash the last follower, ko: 남은 팔로워를 강제 종료하세요, ja: 残りのフォロワーをクラッシュさせてください}
+    caption:
+      en: The last follower crashes.
+      ko: 마지막 팔로워가 비정상 종료됩니다.
+      ja: 最後のフォロワーがクラッシュします。
     hints:
     - {en: "Leave only {was.leader} running.", ko: "{was.leader} 멤버만 남기세요.", ja: "{was.leader}だけを残してください。"}
     solution: [{fault: crash, member: m3}]
   - run: kubectl create configmap order-1
     typed: true
     fails: true
-    text: {en: "Place the order, and wait.", ko: 주문을 넣고 기다리세요., ja: 注文を作成し、結果が出るまで待ってください。}
+    text:
+      en: Place the order, and wait. Meanwhile, the status in the top bar lists “What works now”.
+      ko: 주문을 넣고 기다리세요. 그동안 상단 바의 상태를 누르면 ‘지금 동작하는 기능’이 나옵니다.
+      ja: 注文を作成し、結果が出るまで待ってください。その間に上部バーの状態を押すと、「現在使える機能」を確認できます。
+    caption:
+      en: The customer orders, and waits.
+      ko: 손님이 주문하고 기다립니다.
+      ja: お客さんが注文し、結果を待ちます。
     cel: pending(<<order>>) != [] && requests.exists(r, r.resource == "configmaps" && r.verb == "POST" && r.code >= 500)
   keep:
   - text: {en: "`order-1` waits for a quorum", ko: "`order-1` 주문이 쿼럼을 기다림", ja: "`order-1`がクォーラムを待つ"}
@@ -174,9 +205,9 @@ steps:
   claims: ['size(<<down>>) == 2', 'commands.exists(c, c.output.matches("Timeout|timed out|deadline exceeded"))']
   evidence: *picture
   after:
-    en: One of three is not a quorum, so the request timed out. The status in the top bar lists “What works now”.
-    ko: 3개 중 1개는 쿼럼이 아니므로 요청이 타임아웃되었습니다. 상단 바의 상태를 누르면 ‘지금 동작하는 기능’이 나옵니다.
-    ja: 3台中1台ではクォーラムにならないため、リクエストはタイムアウトしました。上部バーの状態を押すと、「現在使える機能」を確認できます。
+    en: One of three is not a quorum, so the request timed out.
+    ko: 3개 중 1개는 쿼럼이 아니므로 요청이 타임아웃되었습니다.
+    ja: 3台中1台ではクォーラムにならないため、リクエストはタイムアウトしました。
 - title: {en: Did that order fail?, ko: 그 주문은 실패한 걸까요?, ja: その注文は失敗したのか}
   text:
     en: kubectl reported an error, and will not try again.
@@ -205,11 +236,19 @@ steps:
   actions:
   - goal: size(<<down>>) < 2
     text: {en: Restart one member, ko: 멤버 하나를 재시작하세요, ja: メンバーを1台再起動してください}
+    caption:
+      en: A second member returns.
+      ko: 두 번째 멤버가 돌아옵니다.
+      ja: 2台目のメンバーが復帰します。
     hints:
     - {en: Either will do., ko: 어느 멤버든 괜찮습니다., ja: どちらでもかまいません。}
     solution: [{fault: restart, member: m1}]
   - wait: raft.leader != "" && key(<<order>>) != null
     text: *election
+    caption:
+      en: The two elect a leader.
+      ko: 두 멤버가 리더를 선출합니다.
+      ja: 2台がリーダーを選出します。
   - goal: new_requests.exists(r, r.resource == "configmaps" && r.verb == "GET" && r.code == 200 && r.name in ["", "order-1"])
     text: {en: List the ConfigMaps with kubectl, ko: kubectl로 컨피그맵 목록을 조회하세요, ja: kubectlでConfigMapのリストを取得してください}
     hints:

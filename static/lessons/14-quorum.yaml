@@ -41,6 +41,10 @@ steps:
   actions:
   - goal: size(<<down>>) == 1
     text: &crash {en: Crash one of the running members, ko: 실행 중인 멤버 하나를 강제 종료하세요, ja: 稼働中のメンバーを1台クラッシュさせてください}
+    caption:
+      en: A second member crashes.
+      ko: 두 번째 멤버가 비정상 종료됩니다.
+      ja: 2台目のメンバーがクラッシュします。
     hints: &button
     - {en: Press Crash beside its name., ko: 이름 옆의 ‘강제 종료’를 누르세요., ja: 名前の横の「クラッシュ」を押してください。}
     solution: [&m3-crashes {fault: crash, member: m3}]
@@ -93,6 +97,10 @@ steps:
   actions:
   - goal: <<down>> == [] && size(raft.in_sync) == 3
     text: {en: "Bring the quorum back, without m4", ko: m4 없이 쿼럼을 회복하세요, ja: m4を使わずに、クォーラムを回復させてください}
+    caption:
+      en: m3 returns, and with it the quorum.
+      ko: m3 멤버가 돌아와 쿼럼이 회복됩니다.
+      ja: m3が復帰し、クォーラムが戻ります。
     hints:
     - {en: Restart the member that you crashed., ko: 강제 종료했던 멤버를 재시작하세요., ja: クラッシュさせたメンバーを再起動してください。}
     solution: [&m3-returns {fault: restart, member: m3}]
@@ -102,9 +110,17 @@ steps:
       en: List the members. Each row starts with an ID.
       ko: 멤버 목록을 조회하세요. 각 행의 맨 앞이 ID입니다.
       ja: メンバーの一覧を表示してください。各行の先頭がIDです。
+    caption:
+      en: Each row starts with a member's ID.
+      ko: 각 행은 멤버의 ID로 시작합니다.
+      ja: 各行の先頭は、メンバーのIDです。
     cel: new_etcd_requests.exists(r, r.verb == "member" && r.status == "OK")
   - goal: membership.all(m, m.id != was.id)
     text: {en: Remove m4 from the cluster, ko: 클러스터에서 m4 멤버를 제거하세요, ja: クラスターからm4を削除してください}
+    caption:
+      en: We remove m4.
+      ko: m4 멤버를 제거합니다.
+      ja: m4を削除します。
     hints:
     - en: "`etcdctl member remove {was.id}`"
       ko: "`etcdctl member remove {was.id}`"
@@ -142,10 +158,19 @@ steps:
   actions:
   - goal: size(<<down>>) == 1
     text: *crash
+    caption:
+      en: m3 crashes again.
+      ko: m3 멤버가 다시 비정상 종료됩니다.
+      ja: m3がもう一度クラッシュします。
     hints: *button
     solution: [*m3-crashes]
   - goal: size(<<down>>) == 1 && <<orders>>.exists(r, r.code == 201)
     text: {en: Create the ConfigMap `order-3`, ko: "`order-3` 컨피그맵을 생성하세요", ja: ConfigMap `order-3`を作成してください}
+    caption:
+      en: This time, the order is stored.
+      ko: 이번에는 주문이 저장됩니다.
+      ja: 今度は、注文が保存されます。
+    figure: {view: overview, tab: copies, key: /registry/configmaps/default/order-3, field: metadata.name}
     hints:
     - en: "`kubectl create configmap order-3`"
       ko: "`kubectl create configmap order-3`"

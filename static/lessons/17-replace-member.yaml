@@ -159,6 +159,10 @@ steps:
       en: Open it with `vi ~/etcd-3.yaml`. In line 22, change `new` to `existing`, and save
       ko: "`vi ~/etcd-3.yaml` 명령으로 파일을 여세요. 22번째 줄의 `new` 값을 `existing`으로 바꾸고 저장하세요"
       ja: "`vi ~/etcd-3.yaml`で開き、22行目の`new`を`existing`に変更して保存してください"
+    caption:
+      en: In the manifest, `new` becomes `existing`.
+      ko: 매니페스트의 `new` 값을 `existing`으로 바꿉니다.
+      ja: マニフェストの`new`を`existing`に変えます。
     hints:
     - en: It is the value of `--initial-cluster-state`.
       ko: "`--initial-cluster-state` 플래그의 값입니다."

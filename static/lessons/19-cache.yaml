@@ -36,6 +36,10 @@ steps:
   actions:
   - goal: <<lists>>.exists(r, r.served_by == "cache" && !r.target.contains("resourceVersion="))
     text: &list {en: List the ConfigMaps with kubectl, ko: kubectl로 컨피그맵 목록을 조회하세요, ja: kubectlでConfigMapのリストを取得してください}
+    caption:
+      en: kubectl lists the orders.
+      ko: kubectl이 주문 목록을 조회합니다.
+      ja: kubectlが注文の一覧を取得します。
     hints: &how
     - {en: &get "`kubectl get configmaps`", ko: *get, ja: *get}
     solution: &listed [kubectl get configmaps]
@@ -51,19 +55,27 @@ steps:
     ko: etcd는 쓰기가 있을 때마다 캐시에 알립니다. 서버의 부하가 높으면 이 갱신이 늦어질 수 있습니다. 여기서는 직접 멈춰 봅니다.
     ja: etcdは、書き込みのたびにキャッシュへ通知します。サーバーの負荷が高いと、この更新は遅れることがあります。ここでは手動で止めます。
   caption:
-    en: A busy server can delay the cache's updates. Here they stop, and then a customer orders.
-    ko: 서버가 바쁘면 캐시 갱신이 늦어질 수 있습니다. 여기서는 갱신을 멈춘 뒤 고객이 주문합니다.
-    ja: サーバーが忙しいと、キャッシュの更新は遅れます。ここでは更新を止め、その後で客が注文します。
+    en: A busy server can delay the cache's updates.
+    ko: 서버가 바쁘면 캐시 갱신이 늦어질 수 있습니다.
+    ja: サーバーが忙しいと、キャッシュの更新が遅れることがあります。
   stage: *cache
   actions:
   - control: {hold: reflector}
     text: {en: Suspend the cache's updates, ko: 캐시 갱신을 일시 중단하세요, ja: キャッシュの更新をサスペンドしてください}
+    caption:
+      en: Here, the updates stop.
+      ko: 여기서는 갱신을 멈춥니다.
+      ja: ここでは、更新を止めます。
   - goal: >-
       <<missing>> != [] && requests.exists(r, r.resource == "configmaps" && r.verb == "POST" && "etcd-watch" in r.stages && !("watch-cache" in r.stages))
     text:
       en: A customer orders. Create the ConfigMap `order-2`
       ko: 새 주문이 들어왔습니다. `order-2` 컨피그맵을 생성하세요
       ja: 新しい注文です。ConfigMap `order-2`を作成してください
+    caption:
+      en: A customer orders.
+      ko: 손님이 주문합니다.
+      ja: お客さんが注文します。
     hints:
     - {en: &create "`kubectl create configmap order-2`", ko: *create, ja: *create}
     solution: &order [kubectl create configmap order-2]
@@ -84,9 +96,10 @@ steps:
     ko: "`dashboard.sh` 스크립트는 주문 목록을 보여 줍니다. 속도를 위해 요청 끝에 `resourceVersion=0` 조건을 붙이는데, ‘etcd에 확인하지 않아도 된다’는 뜻입니다."
     ja: "`dashboard.sh`は、注文のリストを表示するスクリプトです。高速化のため、リクエストの末尾に`resourceVersion=0`を付けています。「etcdへの確認は不要」という意味です。"
   caption:
-    en: A dashboard lists the orders with `resourceVersion=0`, which means "do not check with etcd".
-    ko: 대시보드는 ‘etcd에 확인하지 않음’을 뜻하는 `resourceVersion=0`으로 주문을 조회합니다.
-    ja: ダッシュボードは、「etcdに確認しない」という意味の`resourceVersion=0`で注文を取得します。
+    en: "`dashboard.sh` lists the orders with `resourceVersion=0`, which means \"do not check with etcd\"."
+    ko: "`dashboard.sh` 스크립트는 ‘etcd에 확인하지 않음’을 뜻하는 `resourceVersion=0`으로 주문을 조회합니다."
+    ja: "`dashboard.sh`は、「etcdに確認しない」という意味の`resourceVersion=0`で注文を取得します。"
+  figure: {view: overview, tab: keys, key: /registry/configmaps/default/, cache: configmaps, open: ~/dashboard.sh, line: 2}
   stage: {view: overview, tab: keys, key: /registry/configmaps/default/, cache: configmaps, open: ~/dashboard.sh}
   predict:
     question: {en: What does it print?, ko: 무엇이 출력될까요?, ja: 何が出力されるでしょうか。}

@@ -88,7 +88,7 @@ steps:
     ja: Watchを始める前に、お客さんが注文し、すぐに取り消します。
   caption:
     en: Before the watch starts, a customer orders, and then cancels.
-    ko: 워치가 시작되기 전에 고객이 주문했다가 취소합니다.
+    ko: 워치가 시작되기 전에 손님이 주문했다가 취소합니다.
     ja: Watchが始まる前に、客が注文し、すぐに取り消します。
   stage: *orders
   freeze: true
@@ -147,6 +147,7 @@ steps:
       en: Your list was at revision {was.listed}. Watch from there, with `sh watch.sh configmaps REVISION`
       ko: 목록의 리비전은 {was.listed}입니다. `sh watch.sh configmaps REVISION` 명령으로 거기서부터 워치하세요
       ja: リストのリビジョンは{was.listed}でした。`sh watch.sh configmaps REVISION`で、そこからWatchしてください
+    reveals: true
     hints:
     - {en: &watch-sh-3 "`sh watch.sh configmaps {was.listed}`", ko: *watch-sh-3, ja: *watch-sh-3}
     solution: &watch [sh watch.sh configmaps 214]
@@ -214,6 +215,10 @@ steps:
   actions:
   - run: pkill kube-apiserver; sleep 3
     text: {en: Restart the API server, ko: API 서버를 재시작하세요, ja: APIサーバーを再起動してください}
+    caption:
+      en: The API server restarts.
+      ko: API 서버가 재시작됩니다.
+      ja: APIサーバーが再起動します。
     cel: apiservers[0].ready && <<server>>.starts > was.boots
   # The response has the status 200, so only the output shows the error.
   - goal: <<starts>> != [] && new_commands.exists(c, c.output.contains("too old resource version"))
@@ -221,6 +226,7 @@ steps:
       en: Resume the watch from revision {was.last}
       ko: 리비전 {was.last}부터 워치를 이어 가세요
       ja: リビジョン{was.last}からWatchを再開してください
+    reveals: true
     hints:
     - {en: &watch-sh-4 "`sh watch.sh configmaps {was.last}`", ko: *watch-sh-4, ja: *watch-sh-4}
     solution: &resume [sh watch.sh configmaps 216]
@@ -231,9 +237,9 @@ steps:
       ko: 컨트롤러처럼 복구하세요. 목록을 새로 조회하고 거기서부터 워치하면 됩니다
       ja: コントローラーと同じように復旧します。リストを取り直し、そこからWatchしてください
     caption:
-      en: The controller recovers with a new list.
-      ko: 컨트롤러는 목록을 새로 조회해 복구합니다.
-      ja: コントローラーは、リストを取り直して復旧します。
+      en: "The controller recovers: it lists again, and watches from there."
+      ko: 컨트롤러는 목록을 다시 조회하고 거기서부터 워치해 복구합니다.
+      ja: コントローラーは、一覧を取得し直し、そこからWatchして復旧します。
     hints:
     - en: Run `sh list.sh configmaps`, and give its revision to `watch.sh`.
       ko: "`sh list.sh configmaps` 명령을 실행하고 그 리비전을 `watch.sh`에 넘기세요."

@@ -39,6 +39,7 @@ steps:
   actions:
   - run: n=0; while kubectl label configmap big n=$((n += 1)) --overwrite; do sleep 0.2; done
     text: {en: "Run the script, and watch the squares.", ko: 스크립트를 실행하고 사각형을 지켜보세요., ja: スクリプトを実行し、四角の変化を見てください。}
+    figure: {view: storage, tab: pages}
     cel: alarms != []
   - run: etcdctl alarm list
     typed: true

@@ -190,6 +190,7 @@ steps:
   actions:
   - goal: <<listed>>
     text: {en: List the ConfigMaps with kubectl, ko: kubectl로 컨피그맵 목록을 조회하세요, ja: kubectlでConfigMapのリストを取得してください}
+    reveals: true
     hints: &how
     - {en: "`kubectl get configmaps`", ko: "`kubectl get configmaps`", ja: "`kubectl get configmaps`"}
     solution: &list [kubectl get configmaps]

@@ -91,9 +91,13 @@ steps:
   evidence: {output: also running}
 - title: {en: Can you add a Pod?, ko: 파드를 추가할 수 있을까요?, ja: Podを追加できるか}
   text:
-    en: A sale begins, and the node has room. To wait less than a minute for kubectl, add `--request-timeout=5s`.
-    ko: 할인 행사가 시작되었고, 노드에는 여유가 있습니다. kubectl을 1분이나 기다리지 않으려면 `--request-timeout=5s` 플래그를 붙이세요.
-    ja: セールが始まりました。ノードには空きがあります。kubectlで1分も待たないよう、`--request-timeout=5s`を付けてください。
+    en: A sale begins, and the node has room. To wait less than a minute for kubectl, add `--request-timeout=5s`. The status in the top bar lists “What works now”.
+    ko: 할인 행사가 시작되었고, 노드에는 여유가 있습니다. kubectl을 1분이나 기다리지 않으려면 `--request-timeout=5s` 플래그를 붙이세요. 상단 바의 상태를 누르면 ‘지금 동작하는 기능’이 나옵니다.
+    ja: セールが始まりました。ノードには空きがあります。kubectlで1分も待たないよう、`--request-timeout=5s`を付けてください。上部バーの状態を押すと、「現在使える機能」を確認できます。
+  caption:
+    en: A sale begins, and the node has room. We ask for a fourth Pod.
+    ko: 할인 행사가 시작되었고, 노드에는 여유가 있습니다. 네 번째 파드를 요청합니다.
+    ja: セールが始まりました。ノードには空きがあります。4つ目のPodを要求します。
   stage: *pods
   freeze: true
   status: true
@@ -129,9 +133,9 @@ steps:
   claims: ['size(<<pods>>) == 3']
   evidence: {part: picture}
   after:
-    en: The shop stays open, but nothing can change. The status in the top bar lists “What works now”.
-    ko: 상점은 계속 열려 있지만 아무것도 바꿀 수 없습니다. 상단 바의 상태를 누르면 ‘지금 동작하는 기능’이 나옵니다.
-    ja: ショップは開いたままですが、何も変更できません。上部バーの状態を押すと、「現在使える機能」を確認できます。
+    en: The shop stays open, but nothing can change.
+    ko: 상점은 계속 열려 있지만 아무것도 바꿀 수 없습니다.
+    ja: ショップは開いたままですが、何も変更できません。
 - title: {en: What about the controllers?, ko: 컨트롤러는 어떻게 될까요?, ja: コントローラーはどうなるか}
   text:
     en: The scheduler and the controllers work only while they can renew a *Lease*, a lock that is stored in etcd. `crictl logs ID` prints a container's messages.

@@ -13,11 +13,13 @@ import { openEditor, pack } from "./support/teaching";
 async function expectLegible(app: App, name: string) {
   if (process.env.SLIDE_SHOTS) await app.page.screenshot({ path: `${process.env.SLIDE_SHOTS}/${name}.png` });
   expect.soft(await app.has('[data-cell="failure"]'), `${name}: a press has failed`).toBe(false);
-  const isCut = await app.element(CAPTION).evaluate((caption) => caption.scrollHeight > caption.clientHeight + 1);
-  expect.soft(isCut, `${name}: the caption is cut off`).toBe(false);
+  const overflows = (pane: Element) => pane.scrollHeight > pane.clientHeight + 1;
+  for (const pane of await app.locator(`${CAPTION}, .snippets:visible, .picture-view:visible`).all()) {
+    expect.soft(await pane.evaluate(overflows), `${name}: the caption or the figure is cut off`).toBe(false);
+  }
   const outline = app.locator(".evidence[data-cut]");
   expect.soft(await outline.count(), `${name}: the marked element is cut off`).toBe(0);
-  for (const [selector, least] of Object.entries({ [CAPTION]: 36, ".main": 24 })) {
+  for (const [selector, least] of Object.entries({ [CAPTION]: 36, ".main": 24, ".snippets": 24 })) {
     const { text, size } = await smallestText(app, selector);
     expect.soft(size, `${name}: the size of "${text}"`).toBeGreaterThanOrEqual(least);
   }
@@ -111,10 +113,11 @@ test("an example and an answer are presented from the list, also on a phone", as
 
 test("an arrow key returns to the script after a click in the view", async ({ open }) => {
   const app = await open({ path: "#lesson=leader&present" });
-  await app.click(app.locator(".view button", "Crash").first());
+  await app.click(".view .member-name");
+  await app.click('[data-fault="crash"]');
   await app.expectVisible('[data-cell="off-script"]');
   await app.press("ArrowRight");
-  expect([await slideIndex(app), await app.locator(".view button", "Crash").count()]).toEqual([0, 3]);
+  expect([await slideIndex(app), await app.text(".picture")]).toEqual([0, expect.not.stringContaining("crashed")]);
 });
 
 test("a lesson that starts in presenter mode is presented", async ({ app }) => {

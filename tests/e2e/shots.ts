@@ -107,7 +107,7 @@ const EXAMPLES = Object.entries<(app: App) => Promise<void>>({
 const WHOLE_WINDOW = ["start", "command", "overview", "lesson", "present", "editor", "results"];
 
 async function saveImage(app: App, name: string) {
-  await app.act(app.page.mouse.move(0, 0));
+  await app.act(app.page.mouse.move(0, GUIDE_SIZE.height - 1));
   const subject = WHOLE_WINDOW.includes(name) ? app.page : app.element(".main");
   const image = PNG.sync.read(await subject.screenshot());
   // Text on flat colours compresses best without PNG's filters.

@@ -167,6 +167,7 @@ fn frame(props: &Props) -> Html {
                         <Presenter
                             ui={ui.clone()}
                             show={slides.show.clone()}
+                            is_needed={view.frame.shows_cues || slide.is_none()}
                             command={terminals::last_command(view.frame.terminal).filter(|_| !slides.is_pending())}
                         >
                             if slide.is_none() && !embedded { { status.clone() } }

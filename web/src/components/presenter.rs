@@ -19,7 +19,9 @@ pub struct Props {
     pub children: Html,
     /// The presentation, if there is one and not only a view.
     pub show: Option<Show>,
-    /// Otherwise, the last command of the selected terminal.
+    /// Whether the presenter needs the bar, because the cues are on or the script has been left.
+    pub is_needed: bool,
+    /// Without one, the last command of the selected terminal.
     pub command: Option<String>,
 }
 
@@ -86,8 +88,10 @@ pub fn presenter(props: &Props) -> Html {
             </button>
         }
     };
+    let is_quiet =
+        props.show.as_ref().is_some_and(|show| show.index > 0) && !props.is_needed && !host::embedded();
     html! {
-        <header class="presenter-bar">
+        <header class={classes!("presenter-bar", is_quiet.then_some("quiet"))}>
             if let Some(show) = &props.show {
                 <h1 class="cut">{ plain(&show.deck.title) }</h1>
                 <span class="dim-text nowrap" data-cell="place">{ place(t, show) }</span>

@@ -5,7 +5,7 @@ use i18n::lesson::controls;
 use i18n::{T, msg, say};
 use protocol::Input;
 use protocol::lesson::{Evidence, EvidenceMark, Inline, Line};
-use protocol::slides::{Caption, Emphasis, Failure, Figure, Placement, Slide, Snippet, Solution, Source};
+use protocol::slides::{Caption, Emphasis, Failure, Figure, Shows, Slide, Snippet, Solution, Source};
 use yew::prelude::*;
 
 use crate::components::lesson::text::{plain, words};
@@ -17,7 +17,7 @@ use crate::state::teach::slides::{Motion, Show};
 use crate::state::view::View;
 use crate::state::view::frame::FrameAction;
 use crate::store::Handle;
-use crate::ui::Ui;
+use crate::ui::{Icon, Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -58,28 +58,33 @@ fn name_of_press(t: T, inputs: &[Input]) -> Html {
     }
 }
 
-fn snippet(t: T, Snippet { source, lines }: &Snippet) -> Html {
+fn snippet(t: T, Snippet { source, lines, folded: (before, after) }: &Snippet) -> Html {
     let row = |(emphasis, text): &(Emphasis, String)| match emphasis {
         Emphasis::None => html! { <div>{ text }</div> },
         Emphasis::Marked => html! { <mark>{ text }</mark> },
         Emphasis::Added => html! { <ins>{ text }</ins> },
         Emphasis::Removed => html! { <del>{ text }</del> },
     };
+    let fold = |n: usize| html! { if n > 0 { <p class="folded">{ "… " }{ say!(t, msg::DIFF_MORE, n) }</p> } };
+    let command = |line: &str| html! { <b lang="en"><span class="ok">{ "$ " }</span>{ words(line) }</b> };
+    let heading = match source {
+        Source::File(path) => {
+            html! { <b lang="en">{ icon(Icon::FileCode) }{ path.trim_start_matches("~/") }</b> }
+        }
+        Source::Command(line) => command(line),
+        Source::Running(line) => html! { <>{ command(line) }{ " " }<i>{ t.s(msg::PRESENT_RUNNING) }</i></> },
+    };
     html! {
         <div class="snippet">
-            { match source {
-                Source::File(path) => html! { <p>{ t.s(msg::EDITOR_TITLE) }{ ": " }<b lang="en">{ path }</b></p> },
-                Source::Command(line) => html! { <b lang="en">{ "$ " }{ words(line) }</b> },
-                Source::Running(line) => html! {
-                    <p><b lang="en">{ "$ " }{ words(line) }</b>{ " " }<i>{ t.s(msg::PRESENT_RUNNING) }</i></p>
-                },
-            } }
+            <p>{ heading }</p>
+            { fold(*before) }
             <div class="snippet-lines" lang="en">{ for lines.iter().map(row) }</div>
+            { fold(*after) }
         </div>
     }
 }
 
-fn caption(t: T, Caption { lead, text, options, goals, solution }: &Caption) -> Html {
+fn caption(t: T, Caption { lead, text, options, goals, points, solution }: &Caption) -> Html {
     let answer = match solution {
         Some(Solution::Value(value)) => Some(html! { <code lang="en">{ value }</code> }),
         Some(Solution::Selection(selected)) => Some(i18n::lesson::selected(t, selected).into()),
@@ -112,7 +117,15 @@ fn caption(t: T, Caption { lead, text, options, goals, solution }: &Caption) -> 
                     { line(text) }
                 </p>
             }
-            if let Some(answer) = answer { <p class="ok solution">{ "✓ " }{ answer }</p> }
+            if !points.is_empty() {
+                <h2>{ t.s(msg::LESSON_RECAP) }</h2>
+                <ul class="plain points">
+                    for point in points { <li>{ icon(Icon::CircleCheck) }<p>{ line(point) }</p></li> }
+                </ul>
+            }
+            if let Some(answer) = answer {
+                <p class="ok solution">{ "✓ " }{ answer }</p>
+            }
         </>
     }
 }
@@ -138,13 +151,16 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     // While a press is played, the view has the screen, and the result is not given away.
     let is_playing = matches!(show.motion, Motion::Forward(1..));
     let Slide { inputs, snippets, .. } = slide;
-    let placement = match Placement::of(snippets) {
-        Placement::Below => "below",
-        Placement::Beside => "beside",
-        Placement::Instead => "instead",
+    let shows = match slide.shows() {
+        Shows::Snippets if !is_playing => "shows-snippets",
+        Shows::Snippets | Shows::View => "shows-view",
+        Shows::Recap => "shows-recap",
     };
+    let (columns, rows) = slide.snippet_size();
+    let is_file = matches!(snippets[..], [Snippet { source: Source::File(_), .. }]);
     let is_snippeted =
         !is_playing && matches!(inputs[..], [Input::TermLine { .. } | Input::WriteFile { .. }, ..]);
+    let names_press = !inputs.is_empty() && !is_snippeted && !slide.is_narrated;
     let next = match show.next() {
         _ if is_playing => t.s(msg::PRESENT_PLAYING).into(),
         _ if !view.frame.shows_cues => Html::default(),
@@ -158,7 +174,9 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     html! {
         <>
             <div
-                class={classes!("snippets", "tile", "scroll", placement)}
+                class={classes!("snippets", "scroll", shows)}
+                style={format!("--columns:{columns};--rows:{rows}")}
+                data-theme={(!is_file).then_some("dark")}
                 hidden={snippets.is_empty() || is_playing}
                 tabindex="0"
                 role="region"
@@ -167,7 +185,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
                 { for snippets.iter().map(|each| snippet(t, each)) }
             </div>
             <section
-                class="slide-caption scroll"
+                class={classes!("slide-caption", "scroll", shows)}
                 data-slide={show.index.to_string()}
                 data-last={show.next().is_none().then_some("")}
                 tabindex="0"
@@ -178,7 +196,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
                 { caption(t, &slide.caption) }
                 { slide.failure.as_ref().filter(|_| !is_playing).map(|each| failure(t, each)) }
                 <p class="next">
-                    if !inputs.is_empty() && !is_snippeted { <b>{ name_of_press(t, inputs) }</b> }
+                    if names_press { <b>{ name_of_press(t, inputs) }</b> }
                     <span class="cut">{ next }</span>
                 </p>
                 if view.frame.shows_cues { { keys(t, true) } }

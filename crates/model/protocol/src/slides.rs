@@ -14,10 +14,9 @@ use crate::scenario::ScenarioId;
 use crate::{Input, ViewKind};
 use serde::{Deserialize, Serialize};
 
-/// The most rows of snippets that fit below the view, and the widest line that fits beside it, in characters.
+/// The most rows of commands and output that fit below the view.
 const ROWS_BELOW: usize = 4;
-const COLUMNS_BESIDE: usize = 52;
-/// The characters in a row of the full width. No line of a snippet has more.
+/// The characters in a row of the full width, in the smallest type. No line of a snippet has more.
 pub const COLUMNS: usize = 112;
 
 /// What is presented.
@@ -67,8 +66,10 @@ pub struct Slide {
     pub duration: u32,
     /// The command or the control of the press, which the slide before announces. The lines of a command are one input.
     pub inputs: Vec<Input>,
+    /// Whether the caption says what the press does. Otherwise its control is named.
+    pub is_narrated: bool,
     pub caption: Caption,
-    /// The output of commands, and files.
+    /// Commands with their output, and files. See [`Slide::shows`] for where they are.
     pub snippets: Vec<Snippet>,
     pub figure: Figure,
     /// Set if the press did not do what the script expects. The presentation goes on with the next action.
@@ -98,6 +99,8 @@ pub struct Caption {
     pub options: Vec<Line>,
     /// The checklist of a challenge, and whether each goal is met.
     pub goals: Vec<(Line, bool)>,
+    /// The points of the recap.
+    pub points: Vec<Line>,
     /// What the press has revealed.
     pub solution: Option<Solution>,
 }
@@ -128,8 +131,9 @@ pub enum Failure {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Snippet {
     pub source: Source,
-    /// A row of only `…` stands for lines that are left out.
     pub lines: Vec<(Emphasis, String)>,
+    /// The numbers of lines that are left out before and after them. Each takes a row, unless it is 0.
+    pub folded: (usize, usize),
 }
 
 /// Where the lines of a [`Snippet`] are from.
@@ -155,30 +159,43 @@ pub enum Emphasis {
     Removed,
 }
 
-/// Where snippets are shown.
+/// What is large on a slide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Placement {
-    /// Below the view, because they are short.
-    Below,
-    /// Beside the view, because they are narrow.
-    Beside,
-    /// In place of the view.
-    Instead,
+pub enum Shows {
+    /// The view. A command, with a few lines of output, may be below it.
+    View,
+    /// A file, or a longer output.
+    Snippets,
+    /// The points of the recap.
+    Recap,
 }
 
-impl Placement {
-    /// Returns the place for the snippets of a slide.
-    pub fn of(snippets: &[Snippet]) -> Placement {
-        let widths =
-            || snippets.iter().flat_map(|snippet| &snippet.lines).map(|(_, line)| line.chars().count());
-        let headings = snippets.iter().flat_map(|snippet| {
-            let (Source::Command(text) | Source::Running(text) | Source::File(text)) = &snippet.source;
-            text.lines().map(|line| line.chars().count())
-        });
-        match widths().count() + headings.map(|width| width / COLUMNS + 1).sum::<usize>() {
-            ..=ROWS_BELOW => Placement::Below,
-            _ if widths().all(|width| width <= COLUMNS_BESIDE) => Placement::Beside,
-            _ => Placement::Instead,
+impl Slide {
+    /// Returns what is large on it.
+    pub fn shows(&self) -> Shows {
+        let has_file = self.snippets.iter().any(|snippet| matches!(snippet.source, Source::File(_)));
+        if !self.caption.points.is_empty() {
+            Shows::Recap
+        } else if has_file || self.snippet_size().1 > ROWS_BELOW {
+            Shows::Snippets
+        } else {
+            Shows::View
         }
+    }
+
+    /// Returns the columns and the rows that its snippets take. A command that is wider than [`COLUMNS`] is wrapped.
+    pub fn snippet_size(&self) -> (usize, usize) {
+        let (mut columns, mut rows) = (0, 0);
+        for Snippet { source, lines, folded: (before, after) } in &self.snippets {
+            let (Source::Command(name) | Source::Running(name) | Source::File(name)) = source;
+            // A prompt or an icon precedes the name.
+            let heading = name.lines().map(|line| line.chars().count() + 2);
+            for width in heading.chain(lines.iter().map(|(_, line)| line.chars().count())) {
+                columns = columns.max(width.min(COLUMNS));
+                rows += width.div_ceil(COLUMNS).max(1);
+            }
+            rows += usize::from(*before > 0) + usize::from(*after > 0);
+        }
+        (columns, rows)
     }
 }

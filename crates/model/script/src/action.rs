@@ -43,9 +43,12 @@ pub struct Action<E = String> {
     /// What a presentation says in place of `text`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub caption: Option<Text<E>>,
-    /// The view that a presentation opens with the value to enter.
+    /// The view in which a presentation shows its result or its answer.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub reveal: Option<View<E>>,
+    pub figure: Option<View<E>>,
+    /// A presentation reveals the answer of the step's question after it, and not at the step's end.
+    #[serde(skip_serializing_if = "Not::not")]
+    pub reveals: bool,
     /// Guidance after a try that has not met it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unmet: Option<Text<E>>,
@@ -97,13 +100,13 @@ impl Action {
         ("control", &["cel", "pause"]),
         ("step", &[]),
         ("find", &["wrong"]),
-        ("enter", &["wrong", "reveal"]),
+        ("enter", &["wrong"]),
         ("wait", &[]),
         ("goal", &["solution", "taps"]),
     ];
 
     /// The fields of every action. None of them affects a grade.
-    pub const WORDING: [&str; 5] = ["text", "caption", "unmet", "hints", "stage"];
+    pub const WORDING: [&str; 7] = ["text", "caption", "figure", "reveals", "unmet", "hints", "stage"];
 }
 
 #[cfg(test)]

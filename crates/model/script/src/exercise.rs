@@ -103,6 +103,9 @@ pub struct ExerciseStep<E = String> {
     /// What a presentation says in place of `text`, and of the instructions of the actions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub caption: Option<Text<E>>,
+    /// The view that a presentation opens in place of `stage`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub figure: Option<View<E>>,
     /// The view to open when the step starts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stage: Option<View<E>>,

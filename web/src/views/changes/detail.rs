@@ -80,7 +80,12 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
             </header>
             <div class="write-body" ref={body} tabindex="0" role="group" aria-labelledby="write-title">
                 { problem(t, detail) }
-                <dl key={format!("facts-{}", write.id)} data-part={Part::Causes.name()} data-part-rows="2">
+                <dl
+                    key={format!("facts-{}", write.id)}
+                    class="write-facts"
+                    data-part={Part::Causes.name()}
+                    data-part-rows="2"
+                >
                     <dt>{ t.s(msg::CHANGES_BECAUSE) }</dt>
                     <dd>
                         if detail.is_external && detail.command.is_some() {
@@ -127,7 +132,7 @@ pub fn detail_panel(Props { ui, detail }: &Props) -> Html {
                         }
                     </dd>
                 </dl>
-                <div key={write.id}>
+                <div key={write.id} class="write-difference">
                     { detail.comparison.as_ref().map(|c| other_object(comparison(ui, c, rows, None))) }
                     <p class={detail.comparison.is_some().then_some("label")}>
                         { words::stored(t, detail) }

@@ -91,9 +91,9 @@ pub fn overview(props: &Props) -> Html {
     let vertical = f64::from(size.width) < geometry::WIDTH;
     let fitting = f64::from(size.width) / geometry::WIDTH;
     let unscaled = geometry::height(scene.cluster.members.len());
-    let scale = (f64::from(size.height) / (unscaled + PANEL_HEIGHT)).clamp(1.0, MAX_SCALE).min(fitting);
-    let spare =
-        ((f64::from(size.height) / scale - unscaled - PANEL_HEIGHT) / 2.0).clamp(0.0, MAX_SPARE).floor();
+    let needed = unscaled + if scene.ui.parts.detail { PANEL_HEIGHT } else { 0.0 };
+    let scale = (f64::from(size.height) / needed).clamp(1.0, MAX_SCALE).min(fitting);
+    let spare = ((f64::from(size.height) / scale - needed) / 2.0).clamp(0.0, MAX_SPARE).floor();
     let top_height = ((unscaled + spare) * scale) as i32;
     let has_panel = scene.ui.parts.detail && (cursor.screen != Screen::Start || cursor.missing.is_some());
     let compact = has_panel && !vertical && size.height - top_height < MIN_DETAIL_HEIGHT;

@@ -14,6 +14,7 @@ use yew::prelude::*;
 use crate::components::member::MemberRow;
 use crate::effects::query::{QueryState, use_query};
 use crate::state::components::member::MemberLook;
+use crate::state::frame::parts::Tools;
 use crate::state::page::ClusterIntent;
 use crate::state::session::Session;
 use crate::state::views::overview::picture::{self, Ballot, Mark, PictureSelection};
@@ -188,7 +189,7 @@ fn copy(ui: &Ui, m: &Member, selection: &PictureSelection, values: Option<&Pictu
             } else if values.is_some() {
                 { label(t.s(msg::STATE_UNDECIDED)) }
             }
-            if m.startup != Startup::Impossible {
+            if m.startup != Startup::Impossible && ui.parts.tools != Tools::None {
                 <button
                     class="button"
                     data-do={format!("{}-{}", action.name(), m.name)}

@@ -207,7 +207,7 @@ fn leaf(at: &Place, sides: Sides) -> Vec<DiffLine> {
 }
 
 /// Returns the ranges of old lines and the ranges of new lines that replace them.
-fn edits(old: &[&str], new: &[&str]) -> Vec<(Range<usize>, Range<usize>)> {
+pub fn edits(old: &[&str], new: &[&str]) -> Vec<(Range<usize>, Range<usize>)> {
     let start = old.iter().zip(new).take_while(|(a, b)| a == b).count();
     let same_end =
         old[start..].iter().rev().zip(new[start..].iter().rev()).take_while(|(a, b)| a == b).count();

@@ -6,6 +6,7 @@ mod differ;
 mod excerpt;
 mod pairs;
 
+pub use differ::edits;
 pub(crate) use excerpt::excerpt;
 
 use apimachinery::json::Json;

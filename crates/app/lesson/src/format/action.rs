@@ -22,9 +22,11 @@ pub struct ActionSpec {
     ///
     /// For [`Kind::Enter`], it is the value to enter, or a list of values of which any is accepted.
     pub cel: Option<Expression>,
-    /// What a presentation says in place of the text, and the view that it opens with the value to enter.
+    /// What a presentation says in place of the text, and the view in which it shows the result.
     pub caption: Option<Text>,
-    pub reveal: Option<View>,
+    pub figure: Option<View>,
+    /// Whether a presentation reveals the step's prediction after it.
+    pub reveals: bool,
     /// Guidance while it is not met.
     pub unmet: Option<Text>,
     /// Increasingly specific hints.
@@ -167,7 +169,8 @@ impl ActionSpec {
             cel,
             text: action.text,
             caption: action.caption,
-            reveal: view(action.reveal, &node.get("reveal")),
+            figure: view(action.figure, &node.get("figure")),
+            reveals: action.reveals,
             unmet: action.unmet,
             hints: action.hints,
             view: view(action.stage, &node.get("stage")),
@@ -192,7 +195,8 @@ impl ActionSpec {
             text: Some(goal.text),
             cel: Some(goal.enter.or(goal.cel)?),
             caption: None,
-            reveal: None,
+            figure: None,
+            reveals: false,
             unmet: goal.unmet,
             hints: Vec::new(),
             view: None,
@@ -274,7 +278,7 @@ impl ActionSpec {
         (self.early_programs().chain(&self.cel).chain(mistakes))
             .chain(self.unmet.iter().chain(&self.hints).chain(&self.now).flat_map(Text::placeholders))
             .chain(self.caption.iter().flat_map(Text::placeholders))
-            .chain(self.show.iter().chain(&self.reveal).flat_map(|view| &view.revision))
+            .chain(self.show.iter().chain(&self.figure).flat_map(|view| &view.revision))
             .chain(targets.iter().flat_map(Target::programs))
     }
 }
@@ -338,7 +342,7 @@ pub fn graded(action: &Json) -> Json {
     let mut action = action.clone();
     Action::WORDING
         .into_iter()
-        .chain(["solution", "wrong", "reveal", "typed", "taps", "pause"])
+        .chain(["solution", "wrong", "typed", "taps", "pause"])
         .for_each(|field| _ = action.remove_at(field));
     action
 }

@@ -95,6 +95,8 @@ pub struct StepSpec {
     pub text: Text,
     /// What a presentation says in place of the text.
     pub caption: Option<Text>,
+    /// The view that a presentation opens in place of `view`.
+    pub figure: Option<View>,
     /// The view to open when the step starts.
     pub view: Option<View>,
     /// A breakpoint while the step is current.
@@ -225,6 +227,7 @@ impl StepSpec {
     fn programs(&self) -> impl Iterator<Item = &Expression> {
         (self.early_programs().chain(self.late_programs()))
             .chain(self.hints.iter().chain(&self.caption).flat_map(Text::placeholders))
+            .chain(self.figure.iter().flat_map(|view| &view.revision))
             .chain(self.remember.values())
             .chain(self.actions.iter().flat_map(ActionSpec::programs))
             .chain(self.evidence.iter().flat_map(Evidence::programs))
@@ -471,6 +474,7 @@ fn step(step: ExerciseStep<Expression>, node: &Node) -> Option<StepSpec> {
         actions,
         ordered,
         caption: step.caption,
+        figure: view(step.figure, &node.get("figure")),
         after: step.after,
         hints: step.hints,
     })

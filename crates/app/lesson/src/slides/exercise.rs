@@ -1,6 +1,5 @@
 //! The slides of an exercise. Where the learner would act, they play the solution.
 
-use super::snippet;
 use super::writer::{Writer, presses};
 use crate::attempt::Attempt;
 use crate::attempt::progress::{self, has_failed, is_command_of};
@@ -9,12 +8,12 @@ use crate::format::action::Kind;
 use crate::format::evidence::view_of;
 use crate::format::target;
 use crate::format::{Lesson, StepSpec};
-use crate::goal::expression::{Expression, Move, Text, UNKNOWN};
+use crate::goal::expression::{Expression, Move, Text, UNKNOWN, View};
 use crate::lesson_session::LessonSession;
 use crate::player::{Player, position};
 use protocol::host::Boot;
-use protocol::lesson::{self as page, ActionStatus, Evidence, Lang, Line, ViewSelection};
-use protocol::slides::{Caption, Deck, Failure, Placement, Refusal, Solution, Source};
+use protocol::lesson::{self as page, ActionStatus, Evidence, Inline, Lang, Line, ViewSelection};
+use protocol::slides::{Caption, Deck, Emphasis, Failure, Refusal, Shows, Snippet, Solution};
 
 /// How long the cluster runs on after a command or a control, for its effects, in virtual nanoseconds.
 const EFFECT_TIME: u64 = 1_000_000_000;
@@ -22,7 +21,7 @@ const EFFECT_TIME: u64 = 1_000_000_000;
 /// Returns the slides of an exercise. If it has no recap, they end with that of its `challenge`.
 pub fn deck(text: &str, challenge: Option<&str>, lang: Lang) -> Result<Deck, Refusal> {
     let writer = Writer::new(Player::new(text).map_err(Refusal::Invalid)?);
-    let mut teacher = Teacher { writer, lang, index: 0 };
+    let mut teacher = Teacher { writer, lang, index: 0, standing: Caption::default(), is_revealed: false };
     let lesson = teacher.attempt().lesson.clone();
     let is_secret = |step: &StepSpec| {
         step.predict.is_some()
@@ -32,7 +31,7 @@ pub fn deck(text: &str, challenge: Option<&str>, lang: Lang) -> Result<Deck, Ref
         return Err(Refusal::SolutionsHidden);
     }
     for (index, step) in lesson.steps.iter().enumerate() {
-        teacher.index = index;
+        (teacher.index, teacher.is_revealed) = (index, false);
         teacher.introduce(step);
         teacher.solve(step);
         teacher.conclude(step);
@@ -41,23 +40,14 @@ pub fn deck(text: &str, challenge: Option<&str>, lang: Lang) -> Result<Deck, Ref
     writer.begin_step(lesson.steps.len());
     let challenge = challenge.and_then(|text| Lesson::parse(text).ok());
     if let Some(recap) = recap(&lesson, lang).or_else(|| recap(&challenge?, lang)) {
-        recap.view.iter().for_each(|view| writer.open(view));
-        recap.points.into_iter().for_each(|point| writer.say(paragraphs([point])));
-        if let Some(review) = &recap.review {
-            writer.say(question(review, None));
-            writer.say(question(review, review.right));
-            [paragraphs([review.why.clone()])]
-                .into_iter()
-                .filter(|why| !why.text.is_empty())
-                .for_each(|why| writer.say(why));
-        }
+        writer.say(Caption { points: recap.points, ..Caption::default() });
     }
     let boot = Boot { lesson: Some(text.to_owned()), ..Boot::default() };
     writer.finish(&boot, about(&lesson, lang).title, lesson.steps.len()).map_err(Refusal::Invalid)
 }
 
-fn paragraphs<const N: usize>(all: [Line; N]) -> Caption {
-    Caption { text: all.into_iter().filter(|line| !line.is_empty()).collect(), ..Caption::default() }
+fn paragraph(text: Line) -> Caption {
+    Caption { text: [text].into_iter().filter(|line| !line.is_empty()).collect(), ..Caption::default() }
 }
 
 fn lead(text: &Line) -> Caption {
@@ -70,6 +60,13 @@ fn question(predict: &page::Predict, right: Option<u16>) -> Caption {
         solution: right.map(Solution::Option),
         ..lead(&predict.question)
     }
+}
+
+/// Reports whether a slide shows the file that a view opens: it is all that is opened, or one of these texts names it.
+fn shows_file<'a>(view: &ViewSelection, texts: impl IntoIterator<Item = &'a Line>) -> bool {
+    let name = view.open.rsplit('/').next().unwrap_or_default();
+    let names_it = |run: &Inline| matches!(run, Inline::Code(code) if *code == view.open || code == name);
+    view.view.is_none() || texts.into_iter().flatten().any(names_it)
 }
 
 /// Lets the cluster run on, unless the step keeps it still or has a press for waiting.
@@ -87,6 +84,10 @@ struct Teacher {
     lang: Lang,
     /// The index of the step being presented. The attempt can be at a later one already.
     index: usize,
+    /// The caption of its actions that have no words: its question, or else its last paragraph.
+    standing: Caption,
+    /// Whether its prediction has been revealed before its end.
+    is_revealed: bool,
 }
 
 impl Teacher {
@@ -108,6 +109,10 @@ impl Teacher {
         self.attempt().scope(self.engine().session()).display(program).unwrap_or_else(|| UNKNOWN.to_owned())
     }
 
+    fn view(&self, view: &Option<View>) -> Option<ViewSelection> {
+        view.as_ref().map(|view| view.render(&|program| self.value(program)))
+    }
+
     /// Returns what the slides say of the action with this index. In a step with a caption, an instruction for the
     /// learner is left out, but a question is not.
     fn words(&self, step: &StepSpec, n: usize) -> Line {
@@ -122,16 +127,25 @@ impl Teacher {
     /// Adds a slide for each paragraph, and one for the prediction.
     fn introduce(&mut self, step: &StepSpec) {
         let render = |caption: &Text| caption.get(self.lang).paragraphs(&|program| self.value(program));
-        let caption = step.caption.as_ref().map(render);
+        let (caption, figure) = (step.caption.as_ref().map(render), self.view(&step.figure));
         let (step, writer) = (self.shown(), &mut self.writer);
+        let paragraphs = caption.unwrap_or(step.text);
         writer.begin_step(self.index);
-        step.view.iter().for_each(|view| writer.open(view));
-        let mut all = caption.unwrap_or(step.text).into_iter();
-        writer.say(Caption { lead: step.title, ..paragraphs([all.next().unwrap_or_default()]) });
-        all.for_each(|paragraph| writer.say(paragraphs([paragraph])));
+        writer.edited = step.view.iter().map(|view| view.open.clone()).collect();
+        let view = figure.or(step.view);
+        view.iter().for_each(|view| writer.open(view));
+        view.iter().filter(|view| shows_file(view, &paragraphs)).for_each(|view| writer.open_file(view));
+        let mut all = paragraphs.into_iter();
+        writer.say(Caption { lead: step.title, ..paragraph(all.next().unwrap_or_default()) });
+        all.for_each(|text| writer.say(paragraph(text)));
+        self.standing = writer.next.caption.clone();
         if let Some(predict) = &step.predict {
+            view.iter()
+                .filter(|view| shows_file(view, [&predict.question]))
+                .for_each(|view| writer.open_file(view));
             writer.say(question(predict, None));
             _ = writer.player.choose(self.index);
+            self.standing = lead(&predict.question);
         }
     }
 
@@ -147,6 +161,9 @@ impl Teacher {
             let offered = self.writer.player.offered_action(index);
             if let Some(n) = offered.filter(|n| !is_in_solution(*n) || moves.len() == 0) {
                 self.do_action(step, n);
+                if step.actions[n].reveals && self.writer.player.is_at(index) {
+                    self.reveal_early(step);
+                }
             } else if !std::mem::replace(&mut has_listed, true) && !self.checklist(step).goals.is_empty() {
                 let checklist = self.checklist(step);
                 self.writer.say(checklist);
@@ -156,6 +173,15 @@ impl Teacher {
                 self.end(step);
             }
         }
+    }
+
+    /// Reveals the prediction and its reason beside what the last press has shown.
+    fn reveal_early(&mut self, step: &StepSpec) {
+        let Some((predict, shown)) = step.predict.as_ref().zip(self.shown().predict) else { return };
+        let why = predict.why.as_ref().map(|why| why.get(self.lang).line(&|program| self.value(program)));
+        self.writer.say(question(&shown, Some(predict.right.0 as u16)));
+        why.into_iter().for_each(|why| self.writer.say(paragraph(why)));
+        (self.standing, self.is_revealed) = (self.writer.next.caption.clone(), true);
     }
 
     /// Returns the goals that the step's solution is for. If those are only values, each is asked for by itself.
@@ -187,10 +213,8 @@ impl Teacher {
             _ = is_last && player.settle(has_settled);
             wait_for_effects(player);
         });
-        if let Some(checklist) = Some(self.checklist(step)).filter(|list| !list.goals.is_empty()) {
-            self.writer.next.caption = checklist;
-        }
-        self.writer.push();
+        let checklist = self.checklist(step);
+        self.writer.say(if checklist.goals.is_empty() { self.standing.clone() } else { checklist });
     }
 
     /// Presents the one of the step's `actions` with this index. If it does not work, it is skipped.
@@ -202,17 +226,24 @@ impl Teacher {
         }
         let shown = self.shown().actions.swap_remove(n);
         if action.selects() {
-            self.writer.hide_large_snippets();
+            self.writer.next.snippets.clear();
         }
-        shown.view.iter().for_each(|view| self.writer.open(view));
-        let words = self.words(step, n);
-        if !words.is_empty() {
-            self.writer.next.caption = lead(&words);
+        let (words, figure) = (self.words(step, n), self.view(&action.figure));
+        if let Some(view) = &shown.view {
+            if !view.open.is_empty() {
+                self.writer.edited = view.open.clone();
+            }
+            self.writer.open(view);
+            if shows_file(view, [&words]) {
+                self.writer.open_file(view);
+            }
         }
-        let asks = action.needs_input() || action.kind == Kind::Wait;
+        self.writer.next.caption = if words.is_empty() { self.standing.clone() } else { lead(&words) };
+        // An instruction precedes what it asks for, and a caption comes with it.
+        let is_instruction = action.caption.is_none() && (action.needs_input() || action.kind == Kind::Wait);
         match &action.kind {
             Kind::Enter if self.enter_value(step, Some(n as u16 + 1)) => return,
-            _ if asks && !words.is_empty() => self.writer.push(),
+            _ if (action.is_find() || is_instruction) && !words.is_empty() => self.writer.push(),
             _ => {}
         }
         match &action.kind {
@@ -257,6 +288,8 @@ impl Teacher {
             });
             self.writer.player.engine.skip();
         }
+        self.writer.next.is_narrated = action.caption.is_some();
+        figure.iter().for_each(|view| self.writer.open(view));
         self.writer.push();
     }
 
@@ -288,27 +321,22 @@ impl Teacher {
         else {
             return false;
         };
-        let text = self.words(step, n);
-        let reveal = step.actions[n].reveal.as_ref().map(|view| view.render(&|program| self.value(program)));
+        let (text, figure) = (self.words(step, n), self.view(&step.actions[n].figure));
         self.writer.player.enter(number, &value);
         if !self.attempt().steps[self.index].actions[n].met {
             return false;
         }
-        // The value is read from the output that is on screen, or else from the view.
-        let is_on_screen =
-            self.writer.next.snippets.iter().any(|shown| matches!(shown.source, Source::Command(_)));
-        let last = self
-            .writer
-            .commands
-            .last()
-            .filter(|last| is_on_screen && String::from_utf8_lossy(&last.output).contains(&value));
-        let marked = last.map(|last| snippet::output(last, Some(&value)));
-        if marked.is_none() && !step.is_lookup(n.saturating_sub(1)) {
-            self.writer.hide_large_snippets();
+        // The value is read from the file or the output that is on screen, or else from the view.
+        let marked = self.writer.marked(&value);
+        if let Some(marked) = &marked {
+            let lines = marked.lines.iter().map(|(_, line)| (Emphasis::None, line.clone())).collect();
+            self.writer.next.snippets = vec![Snippet { lines, ..marked.clone() }];
+        } else if !step.is_lookup(n.saturating_sub(1)) {
+            self.writer.uncover();
         }
         self.writer.say(lead(&text));
-        reveal.iter().for_each(|view| self.writer.open(view));
         marked.into_iter().for_each(|marked| self.writer.next.snippets = vec![marked]);
+        figure.iter().for_each(|view| self.writer.open(view));
         self.writer.say(Caption { solution: Some(Solution::Value(value)), ..lead(&text) });
         true
     }
@@ -329,17 +357,18 @@ impl Teacher {
         }
     }
 
-    /// Reveals the prediction, and adds the takeaway. Both point at the evidence.
+    /// Reveals the prediction, and adds its reason and the takeaway. They all point at the evidence.
     fn conclude(&mut self, step: &StepSpec) {
         let (shown, writer) = (self.shown(), &mut self.writer);
-        let why = shown.predict.as_ref().map(|predict| predict.why.clone()).unwrap_or_default();
-        let mut captions: Vec<Caption> =
-            shown.predict.iter().map(|predict| question(predict, predict.right)).collect();
-        captions.extend(Some(paragraphs([why, shown.after])).filter(|takeaway| !takeaway.text.is_empty()));
-        let is_covered = Placement::of(&writer.next.snippets) == Placement::Instead;
-        if captions.is_empty() && (step.evidence.is_some() || is_covered && step.view.is_some()) {
+        let predict = shown.predict.filter(|_| !self.is_revealed);
+        let mut captions = Vec::from_iter(predict.as_ref().map(|predict| question(predict, predict.right)));
+        let why = predict.map(|predict| predict.why).unwrap_or_default();
+        captions.extend([why, shown.after].into_iter().filter(|text| !text.is_empty()).map(paragraph));
+        let is_covered = writer.next.shows() == Shows::Snippets;
+        let has_more_to_show = step.evidence.is_some() || is_covered && step.view.is_some();
+        if captions.is_empty() && has_more_to_show && !self.is_revealed {
             captions.push(writer.next.caption.clone());
-            writer.hide_large_snippets();
+            writer.uncover();
         }
         for caption in captions {
             shown.evidence.iter().for_each(|evidence| writer.point_at(evidence));

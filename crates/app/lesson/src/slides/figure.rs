@@ -79,6 +79,10 @@ impl Figures {
                 Selection::Key(key) | Selection::Revision { key, .. } => {
                     (view.key, view.revision) = (key.clone(), None)
                 }
+                // One value has the mark.
+                Selection::Field(_) | Selection::Bytes { .. } if self.current.kind != ViewKind::Overview => {
+                    view.field.clear()
+                }
                 _ => {}
             }
         }
@@ -105,6 +109,14 @@ mod tests {
         figures.begin_step();
         figures.open(&view(ViewKind::Bytes, ""));
         assert_eq!(figures.current.view, view(ViewKind::Bytes, ""));
+    }
+
+    #[test]
+    fn a_selected_field_takes_the_mark_from_that_of_the_view() {
+        let mut figures = Figures::default();
+        figures.open(&ViewSelection { field: "metadata.name".into(), ..view(ViewKind::Bytes, "/a") });
+        figures.select(&[Selection::Field("metadata.namespace".into())]);
+        assert_eq!(figures.current.view, view(ViewKind::Bytes, "/a"));
     }
 
     #[test]

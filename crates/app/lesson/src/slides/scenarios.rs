@@ -67,7 +67,8 @@ pub fn of_answer(question: &str, summary: &str, scenario: &str, lang: Lang) -> R
 fn follow_request(writer: &mut Writer, example: Example) {
     let probe = writer.player.engine.session().probe();
     let (Some(write), failed) = (probe.last_write(), probe.last_failed_phase()) else { return };
-    writer.next.snippets.clear();
+    // Each phase has its own question and answer.
+    writer.next.caption = Caption::default();
     for phase in write.phases.iter().map(|report| report.phase).skip_while(|phase| *phase != example.phase())
     {
         let selections = vec![Selection::Phase(phase)];
@@ -111,6 +112,7 @@ pub fn of_live(id: ScenarioId, title: &str, description: &str, lang: Lang) -> Re
             });
             let only_prepares = is_example && writer.next.inputs.is_empty() && writer.next.failure.is_none();
             if !only_prepares {
+                writer.next.is_narrated = !is_example;
                 writer.push();
             }
         }

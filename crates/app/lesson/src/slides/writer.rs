@@ -7,7 +7,7 @@ use crate::player::Player;
 use protocol::Input;
 use protocol::host::Boot;
 use protocol::lesson::{Evidence, EvidenceMark, Line, TimelinePosition, ViewSelection};
-use protocol::slides::{Caption, Deck, Failure, Placement, Slide, Snippet};
+use protocol::slides::{Caption, Deck, Emphasis, Failure, Shows, Slide, Snippet, Source};
 use session::CommandRecord;
 use session::share_link::{Run, replay_message};
 
@@ -27,10 +27,12 @@ pub fn presses(moves: &[Move]) -> Vec<Vec<Move>> {
 pub struct Writer {
     pub player: Player,
     pub slides: Vec<Slide>,
-    /// The next slide. Its step, caption and snippets are those of the last, until they are changed.
+    /// The next slide. Its step, caption, files and output are those of the last, until they are changed.
     pub next: Slide,
     /// Its figure.
     pub figures: Figures,
+    /// The path of the file in the editor. A command that changes it is shown as that edit.
+    pub edited: String,
     /// The commands that have ended, oldest first.
     pub commands: Vec<CommandRecord>,
     /// The commands that were running at the last press, with their output then.
@@ -46,6 +48,7 @@ impl Writer {
             slides: Vec::new(),
             next: Slide::default(),
             figures: Figures::default(),
+            edited: String::new(),
             commands: Vec::new(),
             running: Vec::new(),
         }
@@ -61,7 +64,8 @@ impl Writer {
     pub fn push(&mut self) {
         let progress = self.player.engine.progress();
         let position = TimelinePosition { event: progress.event, inputs: self.player.log.len() as u32 };
-        let Slide { step, caption, snippets, .. } = self.next.clone();
+        let Slide { step, caption, mut snippets, .. } = self.next.clone();
+        snippets.retain(|snippet| !snippet.lines.is_empty());
         let slide = std::mem::replace(&mut self.next, Slide { step, caption, snippets, ..Slide::default() });
         self.slides.push(Slide {
             position,
@@ -77,20 +81,34 @@ impl Writer {
         self.push();
     }
 
-    /// Takes away the snippets that would leave too little of the view.
-    pub fn hide_large_snippets(&mut self) {
-        if Placement::of(&self.next.snippets) != Placement::Below {
+    /// Takes away the snippets, if they would cover the view.
+    pub fn uncover(&mut self) {
+        if self.next.shows() == Shows::Snippets {
             self.next.snippets.clear();
         }
     }
 
-    /// Makes the next slide open a view. A file for the editor becomes its snippet.
+    /// Makes the next slide open a view.
     pub fn open(&mut self, view: &ViewSelection) {
-        self.hide_large_snippets();
-        if let Some(text) = self.file(&view.open) {
-            self.next.snippets = vec![snippet::file(&view.open, &text, view.line.map(|line| line as usize))];
-        }
+        self.uncover();
         self.figures.open(view);
+    }
+
+    /// Makes the next slide show the file that a view opens in the editor.
+    pub fn open_file(&mut self, view: &ViewSelection) {
+        if let Some(text) = self.file(&view.open) {
+            self.next.snippets = vec![snippet::file(&view.open, &text, None, view.line.map(|n| n as usize))];
+        }
+    }
+
+    /// Returns the file or the output that is on screen, with a mark on the line that has this text, if one does.
+    pub fn marked(&self, text: &str) -> Option<Snippet> {
+        let marked = match &self.next.snippets.last()?.source {
+            Source::File(path) => snippet::file(path, &self.file(path)?, Some(text), None),
+            Source::Command(_) => snippet::output(self.commands.last()?, Some(text)),
+            Source::Running(_) => return None,
+        };
+        marked.lines.iter().any(|(emphasis, _)| *emphasis == Emphasis::Marked).then_some(marked)
     }
 
     /// Makes the next slide outline something in a view, or a line of output.
@@ -101,7 +119,8 @@ impl Writer {
             self.figures.current.part = Some(part);
         }
         let Some(EvidenceMark::Output { terminal, text }) = &evidence.mark else {
-            return self.hide_large_snippets();
+            // The detail of a selection needs the room of the output.
+            return if evidence.selections.is_empty() { self.uncover() } else { self.next.snippets.clear() };
         };
         let running = self.player.engine.session().command_log().running();
         let mut all = self.commands.iter().chain(&running).filter(|command| command.terminal == *terminal);
@@ -118,13 +137,12 @@ impl Writer {
     /// Has the player do the work of a press, and notes in the next slide what it did and what was printed. `moves` are
     /// those that the work plays.
     pub fn run(&mut self, moves: &[Move], work: impl FnOnce(&mut Player) -> Result<(), String>) {
-        let edit = |script: &Move| match script {
-            Move::File { file: path, text } => {
-                Some(snippet::edit(path, &self.file(path).unwrap_or_default(), text))
-            }
+        let path = moves.iter().find_map(|script| match script {
+            Move::File { file, .. } => Some(file.clone()),
             _ => None,
-        };
-        let mut snippets: Vec<Snippet> = moves.iter().filter_map(edit).collect();
+        });
+        let path = path.unwrap_or_else(|| self.edited.clone());
+        let old_text = self.file(&path);
         let (first, start) = (self.player.log.len(), self.player.engine.progress().now);
         let earlier_write = self.player.engine.session().probe().last_write();
         self.figures.unselect();
@@ -141,9 +159,9 @@ impl Writer {
             }
         }
         // Each API server gets the same configuration.
-        snippets.extend(self.next.inputs.iter().find_map(|input| match input {
+        let mut snippets = Vec::from_iter(self.next.inputs.iter().find_map(|input| match input {
             Input::Encryption { config: Some(text), .. } => {
-                Some(snippet::file("EncryptionConfiguration", text, None))
+                Some(snippet::file("EncryptionConfiguration", text, None, None))
             }
             _ => None,
         }));
@@ -163,6 +181,10 @@ impl Writer {
             }
             shown
         }));
+        if let Some(text) = self.file(&path).filter(|text| Some(text) != old_text.as_ref()) {
+            snippets.retain(|snippet| !snippet.lines.is_empty());
+            snippets.insert(0, snippet::edit(&path, &old_text.unwrap_or_default(), &text));
+        }
         self.next.snippets = snippets;
     }
 

@@ -10,6 +10,7 @@ mod exercises;
 mod keep;
 mod live_scenarios;
 mod page;
+mod presenting;
 mod published;
 mod recorded_actions;
 mod results;

@@ -4,7 +4,7 @@ use lesson::slides::deck;
 use protocol::ViewKind;
 use protocol::lesson::{Inline, Lang, Line};
 use protocol::scenario::{Example, RaftScenario, ScenarioId};
-use protocol::slides::{Emphasis, Refusal, Script, Slide, Source};
+use protocol::slides::{Emphasis, Refusal, Script, Shows, Slide, Source};
 
 const EXERCISE: &str = r#"
 format: 1
@@ -31,7 +31,8 @@ recap: {points: [Done.]}
 pub fn outline(script: &Script) -> Vec<String> {
     let text = |line: &Line| line.iter().map(Inline::text).collect::<String>();
     let slide = |Slide { caption, snippets, failure, .. }: &Slide| {
-        let mut parts: Vec<String> = [&caption.lead].into_iter().chain(&caption.text).map(text).collect();
+        let lines = [&caption.lead].into_iter().chain(&caption.text).chain(&caption.points);
+        let mut parts: Vec<String> = lines.map(text).collect();
         parts.extend(caption.goals.iter().map(|(goal, met)| format!("{}: {met}", text(goal))));
         parts.extend(caption.solution.iter().map(|solution| format!("{solution:?}")));
         for snippet in snippets {
@@ -43,7 +44,9 @@ pub fn outline(script: &Script) -> Vec<String> {
         parts.extend(failure.iter().map(|failure| format!("! {failure:?}")));
         parts.join(" ").trim().to_owned()
     };
-    deck(script, Lang::En).unwrap().slides.iter().map(slide).collect()
+    let deck = deck(script, Lang::En).unwrap();
+    super::presenting::assert_any_route_gives_the_same(script, &deck);
+    deck.slides.iter().map(slide).collect()
 }
 
 #[test]
@@ -64,6 +67,51 @@ fn each_press_continues_asks_runs_or_reveals() {
             "It is 2: false | ~/v Removed 1 Added 2",
             "It is 2: true | etcdctl put /a $(cat v)",
             "Done.",
+        ]
+    );
+}
+
+const FOR_AN_AUDIENCE: &str = r#"
+format: 1
+id: a
+title: A
+world: {kube: false, members: 1}
+files: {~/v: "red\n"}
+steps:
+- text: Type in the editor.
+  caption: "`v` has a color."
+  stage: {view: keys, open: ~/v}
+  figure: {view: raft, open: ~/v}
+  predict: {question: "Is it kept?", options: [A, B], right: 1, why: It is.}
+  actions:
+  - {run: sed -i s/red/blue/ v, text: Change it., typed: true, caption: It changes.}
+  - {run: etcdctl put /a 1, figure: {view: keys, key: /a}, reveals: true}
+  - {run: seq 30, text: Count.}
+  after: Done.
+recap: {points: [One., Two.]}
+"#;
+
+#[test]
+fn captions_and_figures_replace_what_a_learner_gets() {
+    let script = Script::Exercise(FOR_AN_AUDIENCE.into());
+    let slides = deck(&script, Lang::En).unwrap().slides;
+    let shown = slides.iter().map(|slide| match slide.shows() {
+        Shows::View => slide.figure.kind.id(),
+        Shows::Snippets => "text",
+        Shows::Recap => "recap",
+    });
+    assert_eq!(
+        shown.zip(outline(&script)).map(|(shown, line)| format!("{shown}: {line}")).collect::<Vec<_>>(),
+        [
+            "text: v has a color. | ~/v",
+            "text: Is it kept? | ~/v",
+            "text: It changes. | ~/v Removed red Added blue",
+            "keys: Is it kept? | etcdctl put /a 1",
+            "keys: Is it kept? Option(1)",
+            "keys: It is.",
+            "text: It is. | seq 30",
+            "text: Done. | seq 30",
+            "recap: One. Two.",
         ]
     );
 }

@@ -5,6 +5,8 @@
 //! `main` lists the tests; `#[test]` has no effect in this file.
 
 mod illustrated;
+#[path = "../all/presenting.rs"]
+mod presenting;
 
 use apimachinery::json::Json;
 use lesson::scenario::Scenario;
@@ -64,10 +66,11 @@ fn check(file: &Path) -> Result<(), Failed> {
     check_recording(&answer, &steps.concat())
 }
 
-/// Checks that every press of the scenario's presentation works.
+/// Checks that every press of the scenario's presentation works, and needs no earlier one.
 fn check_presentation(scenario: String) -> Result<(), Failed> {
     let script = Script::Answer { question: String::new(), summary: String::new(), scenario };
     let deck = lesson::slides::deck(&script, Lang::En).map_err(|refusal| format!("{refusal:?}"))?;
+    presenting::assert_any_route_gives_the_same(&script, &deck);
     let failed = deck.slides.iter().find(|slide| slide.failure.is_some());
     failed.map_or(Ok(()), |slide| Err(format!("{slide:#?}").into()))
 }

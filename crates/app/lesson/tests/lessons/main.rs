@@ -5,6 +5,7 @@
 //!
 //! `main` lists the tests; `#[test]` has no effect in this file.
 
+#[path = "../all/presenting.rs"]
 mod presenting;
 
 use lesson::Rules;

@@ -84,6 +84,8 @@ pub enum Tools {
     All,
     /// These tools.
     Only(Rc<[Tool]>),
+    /// No tool, and not the buttons that are part of a figure either. The view is only looked at.
+    None,
 }
 
 /// What a caller asks of the current view. The figure is always shown.
@@ -121,7 +123,7 @@ impl ViewParts {
         let asked = ViewParts { headline: session.guidance() != Guidance::Incident, ..asked };
         if view.frame.in_picture {
             let detail = view.has_selected_item(&session.path);
-            return ViewParts { detail, tools: Tools::Only([].into()), ..asked };
+            return ViewParts { detail, tools: Tools::None, ..asked };
         }
         asked
     }
@@ -132,9 +134,10 @@ impl ViewParts {
         let lesson = session.lesson.as_ref().filter(|_| has_panel && session.kind != ClusterKind::Replay)?;
         let step = lesson.steps.get(view.step_being_read(lesson))?;
         let is_focused = lesson.about.is_focused;
-        // A focused lesson has the detail once there is something to select.
+        // A focused lesson has the detail once there is something to select. In Overview, a stop is always selected.
         let finds = step.actions.iter().any(|action| matches!(action.kind, ActionKind::Find(_)));
-        let detail = !is_focused || has_selection(view.view_kind, finds || view.cluster.picked.is_some());
+        let detail =
+            !is_focused || finds || view.cluster.picked.is_some() || view.view_kind == ViewKind::Overview;
         Some(ViewParts { detail, ..ViewParts::of_step(step, is_focused, view.view_kind) })
             .filter(|parts| *parts != Self::ALL)
     }
@@ -166,11 +169,13 @@ impl ViewParts {
     fn of_slide(figure: &Figure, kind: ViewKind) -> ViewParts {
         use Part::{Causes, Commit, Counts, Listing, Previews, Read, Window};
         let selects = !figure.selections.is_empty()
+            || figure.view.phase.is_some()
+            || figure.view.stage.is_some()
             || matches!(figure.part, Some(Causes | Commit | Counts | Window | Read | Listing | Previews));
         ViewParts {
             headline: true,
-            detail: has_selection(kind, selects),
-            tools: Tools::Only([].into()),
+            detail: selects,
+            tools: Tools::None,
             subject: subject([&figure.view].into_iter(), kind),
             slide: None,
         }
@@ -181,13 +186,9 @@ impl ViewParts {
         match &self.tools {
             Tools::All => true,
             Tools::Only(tools) => tools.contains(&tool),
+            Tools::None => false,
         }
     }
-}
-
-/// Reports whether something is selected in a view. In Overview, one of the stops always is.
-fn has_selection(kind: ViewKind, is_picked: bool) -> bool {
-    is_picked || kind == ViewKind::Overview
 }
 
 /// Returns the key that was named when a view was opened last.

@@ -16,8 +16,8 @@ const NOW: i32 = 124;
 const MIN_ROWS: i32 = 4;
 /// The least and the greatest height of a row.
 const ROW: (i32, i32) = (24, 32);
-/// The greatest height of a row in a tall view, or while the figure has the view to itself.
-const TALL_ROW: i32 = 60;
+/// The greatest height of a row in a tall view, and while the figure has the view to itself.
+const TALL_ROW: (i32, i32) = (60, 84);
 /// Below this width, the names and the states do not both fit beside the marks.
 const NARROW: i32 = 600;
 /// The height of a line above the marks.
@@ -73,7 +73,7 @@ impl Grid {
             space,
             height,
             above,
-            max_row: if has_detail { (height / 12).clamp(ROW.1, TALL_ROW) } else { TALL_ROW },
+            max_row: if has_detail { (height / 12).clamp(ROW.1, TALL_ROW.0) } else { TALL_ROW.1 },
         }
     }
 
@@ -95,5 +95,5 @@ fn a_low_view_has_low_rows_and_a_phone_gives_the_axis_its_whole_width() {
         [(752, 340), (940, 170), (390, 300), (390, 60)].map(|(width, height)| Grid::new(width, height, true));
     let fitted = sizes.map(|grid| (grid.space.rows, grid.row(grid.space.rows), grid.space.width));
     assert_eq!(fitted, [(7, 32, 391), (5, 24, 522), (5, 44, 358), (4, 24, 214)]);
-    assert_eq!([true, false].map(|has_detail| Grid::new(940, 400, has_detail).row(4)), [32, 60]);
+    assert_eq!([true, false].map(|has_detail| Grid::new(940, 400, has_detail).row(4)), [32, 84]);
 }
