@@ -188,17 +188,27 @@ function margins(png: Buffer) {
   return found;
 }
 
+/** Returns the height of the tallest band of a picture in which every row of pixels is the same, in pixels. */
+function tallestGap(png: Buffer) {
+  const { width, height, data } = PNG.sync.read(png);
+  const row = (y: number) => data.subarray(4 * width * y, 4 * width * (y + 1));
+  let [tallest, run] = [0, 0];
+  for (let y = 1; y < height; y++) {
+    run = row(y).equals(row(y - 1)) ? run + 1 : 0;
+    tallest = Math.max(tallest, run);
+  }
+  return tallest;
+}
+
 test("the picture of each view is cropped", async ({ open }) => {
   const app = await open(LAPTOP);
   await app.run("kubectl create deployment web --image=nginx --replicas=2");
   for (const view of "overview changes bytes encryption cache raft keys storage metrics sizing".split(" ")) {
     await app.showView(view);
-    const { height } = await app.box(".main");
     await app.click('[data-do="menu"]');
     const { bytes } = await app.download('[data-menu="picture"]');
     expect(margins(bytes), view).toEqual([24, 24, 24, 24]);
-    // Without a selection, the diagram is all of Overview.
-    if (view === "overview") expect(PNG.sync.read(bytes).height).toBeLessThan(2 * 0.75 * height);
+    expect(tallestGap(bytes), view).toBeLessThan(2 * 90);
   }
 });
 

@@ -13,7 +13,9 @@ export async function drawView(): Promise<Uint8Array> {
   const view = document.querySelector<HTMLElement>(".main .view-column")!;
   const [scale, ground] = [2 * devicePixelRatio, getComputedStyle(view).getPropertyValue("--card")];
   const features = { restoreScrollPosition: true, copyScrollbar: false };
-  const whole = await domToCanvas(view, { scale, backgroundColor: ground, features });
+  // A detail can reach below the view.
+  const [width, height] = [view.offsetWidth, 2 * view.offsetHeight];
+  const whole = await domToCanvas(view, { width, height, scale, backgroundColor: ground, features });
   const png = await cropped(whole, ground, Math.round(MARGIN * scale)).convertToBlob();
   return new Uint8Array(await png.arrayBuffer());
 }

@@ -36,6 +36,7 @@ use crate::components::snapshot::{CensusView, DifferencesView};
 use crate::effects::query::QueryState;
 use crate::state::following::command::Followed;
 use crate::state::following::is_start_screen;
+use crate::state::frame::parts::Tools;
 use crate::state::inspected::Inspected;
 use crate::state::ptr::Ptr;
 use crate::state::session::Session;
@@ -59,19 +60,19 @@ pub fn main(
     let cluster = session.cluster_number.max(1);
     let not_found =
         if let QueryState::NotFound(reason) = &inspected.value { Some(reason.clone()) } else { None };
-    let snapshot = &view.cluster.snapshot;
+    let (snapshot, is_start) = (&view.cluster.snapshot, is_start_screen(session, view));
     match view.view_kind {
         ViewKind::Encryption if file => html! { <CensusView {ui} /> },
         ViewKind::Changes if let Some(comparison) = snapshot.comparison.clone().filter(|_| file) => {
             html! { <DifferencesView {ui} state={snapshot.clone()} {comparison} /> }
         }
-        ViewKind::Overview if is_start_screen(session, view) => html! {
+        ViewKind::Overview if is_start && ui.parts.tools != Tools::None => html! {
             <div class="overview">
                 { for session.now.holds.iter().map(|held| overview::hold_bar(&ui, held)) }
                 <Start ui={ui.clone()} session={session.clone()} view={view.clone()} />
             </div>
         },
-        ViewKind::Overview if view.cluster.picture.tab != OverviewTab::Phases => html! {
+        ViewKind::Overview if is_start || view.cluster.picture.tab != OverviewTab::Phases => html! {
             <div
                 class="picture-view scroll"
                 tabindex="0"

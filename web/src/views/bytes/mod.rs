@@ -29,7 +29,7 @@ use crate::components::view_layout::{MIN_DETAIL_HEIGHT, MenuItem, ViewLayout};
 use crate::effects::query::{self, use_query};
 use crate::highlight::use_highlight;
 use crate::state::components::cells::first_byte;
-use crate::state::frame::parts::Tool;
+use crate::state::frame::parts::{Tool, Tools};
 use crate::state::highlight::Highlight;
 use crate::state::ptr::Ptr;
 use crate::state::view::ViewAction;
@@ -117,8 +117,8 @@ pub fn bytes_view(props: &Props) -> Html {
         Some(_) => (tamper.filter(|_| ui.parts.headline), None),
         None => (None, tamper.filter(|_| *is_tampering && ui.parts.offers(Tool::Operations))),
     };
-    let explains =
-        |outline: &&Outline| outline.selected().is_some() || !props.hex && outline.layer().total > 0;
+    let invites = !props.hex && ui.parts.tools != Tools::None;
+    let explains = |outline: &&Outline| outline.selected().is_some() || invites && outline.layer().total > 0;
     let detail = outline.as_ref().filter(explains).map(|outline| node_panel(ui, outline, &highlight));
     let view = ui.dispatcher.clone();
     let choose = move |i: usize| {

@@ -75,8 +75,9 @@ impl View {
                 !matches!(self.stepper.position(path), StepperPosition::Latest | StepperPosition::Opening)
             }
             ViewKind::Changes => picked == Some(SelectionKind::Write),
-            ViewKind::Bytes => picked == Some(SelectionKind::Bytes),
-            ViewKind::Keys => picked == Some(SelectionKind::Revision),
+            // Its detail is that of the selected row, which only the view knows.
+            ViewKind::Bytes => true,
+            ViewKind::Keys => matches!(picked, Some(SelectionKind::Key | SelectionKind::Revision)),
             ViewKind::Metrics => picked == Some(SelectionKind::Metric),
             ViewKind::Raft => cluster.raft.selected != Selected::Write,
             ViewKind::Cache => !matches!(cluster.cache.panel, CachePanel::Tab(_)),
