@@ -54,7 +54,7 @@ export class Renderer {
         isEssential: essential ?? false,
         buildsOn: builds_on ?? [],
         minutes: minutes + (challenge?.minutes ?? 0),
-        challenge: challenge && { id: challenge.id, title: plain(challenge.title[lang]) },
+        challenge: challenge && { id: challenge.id, title: plain(challenge.title[lang]), minutes: challenge.minutes },
       };
     };
     return sources.lessons.filter(({ follows }) => !follows).map(lesson);

@@ -51,7 +51,7 @@ export interface Lesson extends Entry {
   buildsOn: string[];
   // Including the challenge.
   minutes: number;
-  challenge?: { id: string; title: string };
+  challenge?: { id: string; title: string; minutes: number };
 }
 
 export interface Catalog {

@@ -16,11 +16,9 @@ use crate::ui::{Icon, UiProps, icon};
 #[component(Scripts)]
 pub fn scripts(UiProps { ui }: &UiProps) -> Html {
     let (t, catalog) = (ui.t, use_catalog(ui.t.0, true));
-    let link = |id: &str, label: &str, onclick: Callback<MouseEvent>| {
-        html! { <button data-present={id.to_owned()} {onclick}>{ label }</button> }
-    };
     let exercise = |id: &String| ui.on(SlideIntent::StartLesson(id.clone()));
     let lesson = |Lesson { id, summary, title, minutes, challenge, .. }: &Lesson| {
+        let minutes = minutes - challenge.as_ref().map_or(0, |challenge| challenge.minutes);
         html! {
             <li>
                 <button data-present={id.clone()} onclick={exercise(id)}>
@@ -45,11 +43,13 @@ pub fn scripts(UiProps { ui }: &UiProps) -> Html {
     let lessons = |catalog: &Catalog, is_essential| {
         catalog.lessons.iter().filter(|each| each.is_essential == is_essential).map(lesson).collect()
     };
-    let item = |id: String, label: &str, script: Script| {
-        html! { <li>{ link(&id, label, ui.on(SlideIntent::Start(script, TeachTab::Present))) }</li> }
+    let item = |id: String, label: Html, script: Script| {
+        let onclick = ui.on(SlideIntent::Start(script, TeachTab::Present));
+        html! { <li><button data-present={id} {onclick}>{ label }</button></li> }
     };
     let scenario = |name: String, id, title: Msg, text: &str| {
-        item(name, t.s(title), Script::Scenario { id, title: t.s(title).into(), text: text.into() })
+        let label = html! { <><b>{ t.s(title) }</b><span class="question">{ text }</span></> };
+        item(name, label, Script::Scenario { id, title: t.s(title).into(), text: text.into() })
     };
     let examples = Example::ALL.into_iter().map(|each| {
         let (title, text) = example::texts(each);
@@ -66,11 +66,20 @@ pub fn scripts(UiProps { ui }: &UiProps) -> Html {
     let answer = |Answer { id, title, summary, scenario, repair, .. }: &Answer| {
         let scenario = repair.as_ref().or(scenario.as_ref())?.clone();
         let script = Script::Answer { question: title.clone(), summary: summary.clone(), scenario };
-        Some(item(format!("answer-{id}"), title, script))
+        Some(item(format!("answer-{id}"), title.into(), script))
     };
     let answers = |catalog: &Catalog| catalog.answers.iter().filter_map(answer).collect();
-    let section = |title, picture, items: Html| {
-        html! { <section class="card"><h2>{ icon(picture) }{ t.s(title) }</h2><ul>{ items }</ul></section> }
+    let section = |title, picture, is_short: bool, items: Html| {
+        html! {
+            <section class="card">
+                <h2>
+                    { icon(picture) }
+                    { t.s(title) }
+                    if is_short { <span class="label">{ t.s(msg::PRESENT_SHORT) }</span> }
+                </h2>
+                <ul>{ items }</ul>
+            </section>
+        }
     };
     html! {
         <div class="scripts scroll fill">
@@ -82,11 +91,11 @@ pub fn scripts(UiProps { ui }: &UiProps) -> Html {
                 </button>
             </p>
             if let Some(catalog) = &catalog {
-                { section(msg::PRESENT_FIRST_HOUR, Icon::GraduationCap, lessons(catalog, true)) }
-                { section(msg::PRESENT_LESSONS, Icon::BookOpen, lessons(catalog, false)) }
-                { section(msg::PRESENT_EXAMPLES, Icon::CirclePlay, examples.collect()) }
-                { section(msg::VIEW_RAFT, Icon::Network, raft.collect()) }
-                { section(msg::PRESENT_ANSWERS, Icon::CircleQuestionMark, answers(catalog)) }
+                { section(msg::PRESENT_FIRST_HOUR, Icon::GraduationCap, false, lessons(catalog, true)) }
+                { section(msg::PRESENT_LESSONS, Icon::BookOpen, false, lessons(catalog, false)) }
+                { section(msg::PRESENT_EXAMPLES, Icon::CirclePlay, true, examples.collect()) }
+                { section(msg::VIEW_RAFT, Icon::Network, true, raft.collect()) }
+                { section(msg::PRESENT_ANSWERS, Icon::CircleQuestionMark, true, answers(catalog)) }
             } else {
                 <p role="status">{ t.s(msg::LEARN_LOADING) }</p>
             }

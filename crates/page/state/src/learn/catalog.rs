@@ -83,6 +83,8 @@ pub struct Challenge {
     pub id: String,
     /// Its title.
     pub title: String,
+    /// Its part of the lesson's duration.
+    pub minutes: u16,
 }
 
 /// A result of the search.
