@@ -5,7 +5,7 @@ import type { Locator, Page } from "@playwright/test";
 import type { App } from "../e2e/support/app";
 import { test as base } from "../e2e/support/fixtures";
 import { readExercises } from "../e2e/support/lessons";
-import { CAPTION } from "../e2e/support/presenting";
+import { CAPTION, HALL, figureShare, presentToEnd, wordCount } from "../e2e/support/presenting";
 import { follow, setSpeed, showStages, showSummary, step } from "../e2e/support/stepping";
 import { addCopy, grade, solve } from "../e2e/support/teaching";
 import { median, row, seconds } from "./report";
@@ -418,6 +418,25 @@ test("presenting", async ({ app, page }) => {
     row(`a press ${name}, median, ms`, median(times[key]), 200);
     row(`the slowest press ${name}, ms`, Math.max(...times[key]), 200);
   }
+});
+
+test("slides", async ({ open }) => {
+  const [words, shares]: number[][] = [[], []];
+  for (const id of ["tour", "apply", "revisions", "deployment", "encryption", "leader", "cache"]) {
+    const app = await open({ ...HALL, path: `#lesson=${id}&present` });
+    // The pointer starts on the bar, which would keep that in view.
+    await app.page.mouse.move(0, HALL.height / 2);
+    await presentToEnd(app, async () => {
+      words.push(await wordCount(app));
+      shares.push(100 * (await figureShare(app)));
+    });
+    await app.page.close();
+  }
+  row(`words on a slide, median of ${words.length}`, median(words));
+  row("the most words on a slide", Math.max(...words), 60);
+  row("slides with more than 60 words", words.filter((n) => n > 60).length);
+  row("the screen that a slide's figure fills, median, %", median(shares));
+  row("the screen that the smallest figure leaves, %", 100 - Math.min(...shares), 50);
 });
 
 test("gradebook", async ({ app, page }) => {

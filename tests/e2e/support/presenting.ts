@@ -38,3 +38,27 @@ export const smallestText = (app: App, selector: string) =>
     });
     return all.reduce((least, each) => (each.size < least.size ? each : least), { text: "", size: 1000 });
   });
+
+/** Counts the words and numbers on the screen, other than the output of commands. */
+export const wordCount = (app: App) =>
+  app.element(".app").evaluate((root) => {
+    const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    let all = "";
+    for (let node = texts.nextNode(); node; node = texts.nextNode()) {
+      const parent = node.parentElement!;
+      const isSeen = parent.checkVisibility({ visibilityProperty: true, opacityProperty: true });
+      if (isSeen && !parent.closest(".visually-hidden, .snippets[data-theme] .snippet-lines"))
+        all += ` ${node.nodeValue}`;
+    }
+    return all.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
+  });
+
+/** Returns the share of the screen in the rectangle around a slide's figure, headline and command. */
+export const figureShare = (app: App) =>
+  app.locator(".picture, .view-top, .view-figure, .detail-panel > * > *, .snippets, .points").evaluateAll((all) => {
+    const seen = all.filter((part) => part.checkVisibility({ visibilityProperty: true }));
+    const boxes = seen.map((part) => part.getBoundingClientRect()).filter((box) => box.width > 0);
+    const extent = (from: "left" | "top", to: "right" | "bottom") =>
+      Math.max(...boxes.map((box) => box[to])) - Math.min(...boxes.map((box) => box[from]));
+    return (extent("left", "right") * extent("top", "bottom")) / (innerWidth * innerHeight);
+  });
