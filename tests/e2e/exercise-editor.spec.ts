@@ -50,6 +50,9 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
   await app.do("check-exercise");
   await app.expectText('[data-problem="steps.1.text"]', "still the placeholder");
   await app.expectText('[data-problem="steps.1.goals.0"]', "This is not met");
+  await app.click('li:has-text("Goal 1") > [data-do="go-to-problem"]');
+  await expect(field(app, "steps.1.goals.0.form.resource")).toBeInViewport({ ratio: 1 });
+  await expect(app.locator('[data-problem="steps.1.goals.0"]')).toBeInViewport();
   await app.fill(field(app, "steps.1.text"), "Make it blue.");
   await app.fill(field(app, "steps.1.goals.0.form.field"), "data.color");
   await app.expectVisible('.exercise-goal[data-met="true"]');

@@ -50,8 +50,8 @@ fn recap(form: &Form) -> Html {
     html! {
         <details data-cell="recap">
             <summary>{ t.s(msg::LESSON_RECAP) }</summary>
-            { form.problems("recap") }
             { form.list(msg::EXERCISE_RECAP_POINT, "recap.points", Kind::Text) }
+            { form.problems("recap") }
             if form.exercise.count("recap.points") < 3 {
                 <div>{ form.add("add-point", t.s(msg::EXERCISE_RECAP_ADD), "recap.points") }</div>
             }

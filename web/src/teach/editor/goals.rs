@@ -31,6 +31,7 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                     { form.remove(&name, move |form| form.exercise.remove(&path)) }
                 </div>
                 { parameters }
+                { problems }
                 if form.exercise.is_scalar(&value) {
                     { form.text(t.s(msg::EXERCISE_GOAL_VALUE), &value, Kind::Code) }
                 } else {
@@ -53,7 +54,6 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                     },
                     None => html! { <p class="ink2">{ t.s(msg::EXERCISE_GOAL_WAITING) }</p> },
                 } }
-                { problems }
             </li>
         }
     };

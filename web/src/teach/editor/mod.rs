@@ -163,7 +163,7 @@ fn workspace(WorkspaceProps { outer, resources }: &WorkspaceProps) -> Html {
     let opener = select.clone();
     let go_to_place = Callback::from(move |Place { step, anchor, .. }| {
         step.into_iter().for_each(|step| opener.emit(Some(step)));
-        fields::focus(format!("[data-problem='{anchor}']"));
+        problems::go_to(&anchor);
     });
     html! {
         <>

@@ -41,6 +41,18 @@ pub fn at(t: T, all: &Located, anchor: &str) -> Html {
     }
 }
 
+/// Focuses the problem of a part of the form after the next render, and scrolls that part into view with it.
+pub fn go_to(anchor: &str) {
+    let problem = format!("[data-problem='{anchor}']");
+    super::fields::focus(problem.clone());
+    crate::host::timeout(0, move || {
+        // The part is the list item that has the problem, or else the fields before it.
+        crate::dom::reveal_in_pane(&format!("li:has(> {problem}), :has(+ {problem})"), 0);
+        crate::dom::reveal_in_pane(&problem, 0);
+    })
+    .forget();
+}
+
 /// Returns what is known of `text`, which is parsed as `exercise`.
 #[hook]
 pub fn use_problems(editor: &Editor, text: &str, exercise: Option<&Exercise>) -> Problems {
