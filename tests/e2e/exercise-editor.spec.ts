@@ -49,7 +49,7 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
   await record(app, "record-solution", patch, "demo patched");
   await app.do("check-exercise");
   await app.expectText('[data-problem="steps.1.text"]', "still the placeholder");
-  await app.expectText('[data-problem="steps.1.goals.0"]', "This is not met");
+  await app.expectText('[data-problem="steps.1.goals.0"]', /This is not met.*has no "colour"/);
   await app.click('li:has-text("Goal 1") > [data-do="go-to-problem"]');
   await expect(field(app, "steps.1.goals.0.form.resource")).toBeInViewport({ ratio: 1 });
   await expect(app.locator('[data-problem="steps.1.goals.0"]')).toBeInViewport();

@@ -122,7 +122,23 @@ impl Program {
 
     /// Evaluates the expression, failing if it exceeds the cost limit.
     pub fn eval(&self, scope: &dyn Scope) -> Result<Value> {
-        Evaluator { scope, left: Cell::new(COST_LIMIT), locals: RefCell::default() }.eval(&self.expr)
+        Evaluator::new(scope).eval(&self.expr)
+    }
+
+    /// Returns the text and the value of the part that makes a condition false: the first operand of `&&` that is not
+    /// true, or what that compares with a literal. Returns `None` if the part fails, or is too complex to name.
+    pub fn cause(&self, scope: &dyn Scope) -> Option<(String, Value)> {
+        let (evaluator, mut part) = (Evaluator::new(scope), &self.expr);
+        while let Expr::Call(c) = &part.expr {
+            part = match (c.func_name.as_str(), &c.args[..]) {
+                (op::LOGICAL_AND, all) => all.iter().find(|e| evaluator.truth(e) != Ok(true))?,
+                (op::EQUALS | op::NOT_EQUALS, [left, IdedExpr { expr: Expr::Literal(_), .. }]) => left,
+                ("string", [converted]) => converted,
+                _ => break,
+            };
+        }
+        let text = Some(shown(part)).filter(|text| !text.contains('…'))?;
+        Some((text, evaluator.eval(part).ok()?))
     }
 }
 
@@ -222,6 +238,10 @@ struct Evaluator<'a> {
 }
 
 impl Evaluator<'_> {
+    fn new(scope: &dyn Scope) -> Evaluator<'_> {
+        Evaluator { scope, left: Cell::new(COST_LIMIT), locals: RefCell::default() }
+    }
+
     fn work(&self, units: usize) -> Result<()> {
         let left = self.left.get().checked_sub(units as u64).ok_or(EvalError::TooLong)?;
         self.left.set(left);

@@ -161,6 +161,17 @@ impl ActionState {
         Some(now - self.missing_since? >= if self.had_solution { SOLUTION_RETURNS } else { SOLUTION_APPEARS })
     }
 
+    /// Returns the latest evaluation error, or else what the cluster has instead of what an unmet goal asks for. It is
+    /// empty if neither is known.
+    pub(crate) fn diagnosis(&self, action: &ActionSpec, scope: &GoalScope) -> String {
+        match (&action.kind, &action.cel) {
+            (Kind::Goal(_), Some(cel)) if !self.met && self.error.is_empty() => {
+                scope.explain(cel).unwrap_or_default()
+            }
+            _ => self.error.clone(),
+        }
+    }
+
     /// Records whether the cluster has what a find or an enter action asks for.
     fn note_solution(&mut self, solution: Result<(), String>, scope: &GoalScope) {
         self.had_solution |= solution.is_ok();

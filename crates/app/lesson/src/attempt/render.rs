@@ -311,7 +311,10 @@ impl StepRenderer<'_> {
             miss: obstacle.or_else(|| state.miss.clone()),
             now: self.reading(index).filter(|_| status != ActionStatus::Later),
             show: action.show.as_ref().map(|view| view.render(&|program| self.value(None, program))),
-            error: state.error.clone(),
+            error: match status {
+                ActionStatus::Current => state.diagnosis(action, &self.scope),
+                _ => state.error.clone(),
+            },
             kind,
         }
     }

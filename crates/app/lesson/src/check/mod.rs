@@ -291,8 +291,9 @@ fn obstacles(index: usize, player: &Player) -> Vec<Finding> {
         let field =
             n.checked_sub(step.ordered).map_or(format!("actions[{n}]"), |goal| format!("goals[{goal}]"));
         let is_missing = state.actions[n].missing_since.is_some();
-        let kind = if is_missing { ProblemKind::NoAnswer } else { ProblemKind::Unmet };
-        let reason = offer::reason_open(&step.actions[n], &state.actions[n]);
+        let found = offer::diagnosis(player, n);
+        let reason = offer::reason_open(&step.actions[n], &found);
+        let kind = if is_missing { ProblemKind::NoAnswer } else { ProblemKind::Unmet(found) };
         at(&field, kind, format!("is not met by the solution: {reason}"))
     };
     open.map(unmet).collect()

@@ -45,8 +45,17 @@ pub fn reason_broken(keep: &Keep, verdict: &Verdict) -> Option<String> {
     Some(format!("a keep condition is broken: {} {error}", keep.cel.source()).trim_end().to_owned())
 }
 
-/// Says why an action or a goal is not met.
-pub fn reason_open(action: &ActionSpec, ActionState { error, .. }: &ActionState) -> String {
+/// Returns the [diagnosis](ActionState::diagnosis) of the current step's action or goal with this index.
+pub fn diagnosis(player: &Player, index: usize) -> String {
+    let of = |attempt: &Attempt| {
+        let ((step, state), scope) = (attempt.current()?, attempt.scope(player.engine.session()));
+        Some(state.actions[index].diagnosis(&step.actions[index], &scope))
+    };
+    player.engine.attempt().and_then(of).unwrap_or_default()
+}
+
+/// Says why an action or a goal with this [`diagnosis`] is not met.
+pub fn reason_open(action: &ActionSpec, error: &str) -> String {
     match action {
         ActionSpec { cel: Some(cel), .. } if error.is_empty() => cel.source().to_owned(),
         ActionSpec { cel: Some(cel), .. } => format!("{} ({error})", cel.source()),
@@ -67,7 +76,7 @@ pub fn reason_unmet(player: &Player) -> String {
         verdict => reason_broken(keep, verdict),
     });
     failing.unwrap_or_else(|| match state.next_action() {
-        Some(index) => reason_open(&step.actions[index], &state.actions[index]),
+        Some(index) => reason_open(&step.actions[index], &diagnosis(player, index)),
         None if state.is_asking(step) => "its question is not answered".to_owned(),
         None => "it waits for `continue`".to_owned(),
     })
@@ -178,7 +187,7 @@ fn play_action(
                 let got = code.map_or("without an HTTP or gRPC code".into(), |code| format!("with {code}"));
                 let message =
                     format!("{line} failed {got}, which is not its `code`: {}", last_line(&command));
-                return Err((ProblemKind::OtherCode(last_line(&command)), message));
+                return Err((ProblemKind::OtherCode(code.map(str::to_owned), last_line(&command)), message));
             }
             Some(command) if !run.has_ended_as_meant(&command, sent) => {
                 let message = format!("{line} did not end with the recorded status: {}", last_line(&command));
@@ -193,7 +202,12 @@ fn play_action(
             problems.warn(path, Warning::MetByAnyError(code.to_owned()), message);
         }
     }
-    if is_met { Ok(()) } else { Err((ProblemKind::Unmet, format!("is not met: {}", reason_unmet(player)))) }
+    if is_met {
+        return Ok(());
+    }
+    let open = player.engine.attempt().and_then(|attempt| attempt.current()?.1.next_action());
+    let found = open.map(|index| diagnosis(player, index)).unwrap_or_default();
+    Err((ProblemKind::Unmet(found), format!("is not met: {}", reason_unmet(player))))
 }
 
 /// Checks that a find action has an answer, and under the strict rules that it also has a wrong one.

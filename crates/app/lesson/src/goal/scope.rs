@@ -84,6 +84,19 @@ impl GoalScope<'_> {
         }
     }
 
+    /// Says what the cluster has instead of what a false condition asks for, if one part of it decides that.
+    pub fn explain(&self, condition: &Program) -> Option<String> {
+        let (part, value) = condition.cause(self)?;
+        Some(match value {
+            Value::Null => format!("{part} is not there"),
+            Value::Bool(false) if let Some(key) = part.strip_prefix("readable(") => {
+                format!("there is no readable object at {}", key.trim_end_matches(')'))
+            }
+            Value::Text(_) => format!("{part} is {:?}", value.shown()),
+            _ => format!("{part} is {}", value.shown()),
+        })
+    }
+
     /// Returns the error of a name that reads the store while no member runs.
     fn unavailable(&self, name: &str) -> Option<Result<Value, String>> {
         let reads_store = STORE_NAMES.iter().any(|other| other.trim_end_matches("()") == name);

@@ -12,6 +12,7 @@ use page_state::teach::recording::Recording;
 use page_state::view::{View, ViewAction};
 use page_state::views::keys::KeysAction;
 use protocol::slides::Script;
+use protocol::teach::ProblemKind;
 use protocol::worker::Cause;
 use protocol::{Command, Input, ViewKind};
 use serde::Serialize;
@@ -318,6 +319,30 @@ fn a_typo_in_a_goal_is_fixed_in_its_form_until_the_expression_is_changed_by_hand
     assert_eq!(digest(&handed_out), digest(&editor));
     editor.draft.set("steps.0.goals.0.cel", "revision > 1");
     assert!(edits::goal_form(&editor.draft, goal).is_none());
+}
+
+#[test]
+fn the_check_says_what_is_there_instead_of_a_goal() {
+    let mut editor = Editor::new(true);
+    for [resource, name, field, value] in [
+        ["confgmaps", "demo", "data.color", "blue"],
+        ["cm", "dmeo", "data.color", "blue"],
+        ["cm", "demo", "data.colour", "blue"],
+        ["cm", "demo", "data.color", "bleu"],
+    ] {
+        editor.add_goal(0, "field", &[resource, "default", name, field, value]);
+    }
+    editor.add_goal(0, "key", &["/registry/configmaps/default/dmeo"]);
+    editor.record(Part::Solution(0), &[line("kubectl create configmap demo --from-literal=color=blue")]);
+    let expected = [
+        r#"the server doesn't have a resource type "confgmaps""#,
+        r#"object("cm", "default", "dmeo") is not there"#,
+        r#"object("cm", "default", "demo").data has no "colour""#,
+        r#"object("cm", "default", "demo").data.color is "blue""#,
+        r#"there is no readable object at "/registry/configmaps/default/dmeo""#,
+    ];
+    let kinds: Vec<_> = check(&editor.text(), Rules::Basic).into_iter().map(|problem| problem.kind).collect();
+    assert_eq!(kinds, expected.map(|found| ProblemKind::Unmet(found.into())));
 }
 
 #[test]

@@ -26,7 +26,7 @@ pub struct Action {
     pub now: Option<Reading>,
     /// The view that shows what is true now.
     pub show: Option<ViewSelection>,
-    /// The evaluation error of its expression in English, or empty.
+    /// In English: the evaluation error, or what the cluster has instead of a current goal. May be empty.
     pub error: String,
 }
 

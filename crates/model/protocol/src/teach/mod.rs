@@ -215,8 +215,8 @@ pub enum ProblemKind {
     Missing,
     /// The step has goals, and no solution for them.
     NoSolution,
-    /// The solution leaves this goal or action unmet.
-    Unmet,
+    /// The solution leaves this goal or action unmet. The text says what the cluster has instead, and can be empty.
+    Unmet(String),
     /// The solution breaks this keep condition.
     Broken,
     /// The cluster does not have the value to enter, or the item to find.
@@ -227,8 +227,8 @@ pub enum ProblemKind {
     CommandSucceeded,
     /// It failed with this last line of output, which is not the failure that was recorded.
     OtherFailure(String),
-    /// It failed with this last line of output, and without the `code` that the action expects.
-    OtherCode(String),
+    /// It failed with this code, if any, and this last line of output. The action expects another `code`.
+    OtherCode(Option<String>, String),
     /// A text is still the one that the editor put there for its author to replace.
     Placeholder,
     /// The solution of a challenge works only without pauses for reading.

@@ -123,18 +123,21 @@ impl Place {
 }
 
 /// Returns what the form says of a problem: a sentence, and a detail in English. Either can be empty.
-pub fn describe(t: T, problem: &Problem) -> (&'static str, &str) {
+pub fn describe(t: T, problem: &Problem) -> (String, &str) {
     let (sentence, detail) = match &problem.kind {
-        ProblemKind::Other => return ("", &problem.message),
+        ProblemKind::Other => return (String::new(), &problem.message),
         ProblemKind::Missing => (msg::EXERCISE_PROBLEM_MISSING, ""),
         ProblemKind::NoSolution => (msg::EXERCISE_PROBLEM_SOLUTION, ""),
-        ProblemKind::Unmet => (msg::EXERCISE_PROBLEM_UNMET, ""),
+        ProblemKind::Unmet(found) => (msg::EXERCISE_PROBLEM_UNMET, found.as_str()),
         ProblemKind::Broken => (msg::EXERCISE_PROBLEM_BROKEN, ""),
         ProblemKind::NoAnswer => (msg::EXERCISE_PROBLEM_ANSWER, ""),
         ProblemKind::CommandFailed(output) => (msg::EXERCISE_PROBLEM_FAILED, output.as_str()),
         ProblemKind::CommandSucceeded => (msg::EXERCISE_PROBLEM_SUCCEEDED, ""),
         ProblemKind::OtherFailure(output) => (msg::EXERCISE_PROBLEM_OTHER_FAILURE, output.as_str()),
-        ProblemKind::OtherCode(output) => (msg::EXERCISE_PROBLEM_OTHER_CODE, output.as_str()),
+        ProblemKind::OtherCode(Some(code), output) => {
+            return (say!(t, msg::EXERCISE_PROBLEM_OTHER_CODE, code), output);
+        }
+        ProblemKind::OtherCode(None, output) => (msg::EXERCISE_PROBLEM_NO_CODE, output.as_str()),
         ProblemKind::Placeholder => (msg::EXERCISE_PROBLEM_PLACEHOLDER, ""),
         ProblemKind::NeedsHaste => (msg::EXERCISE_PROBLEM_HASTE, ""),
         ProblemKind::Warning(Warning::MetByDoingNothing) => (msg::EXERCISE_WARNING_IDLE, ""),
@@ -146,7 +149,7 @@ pub fn describe(t: T, problem: &Problem) -> (&'static str, &str) {
         }
         ProblemKind::Warning(Warning::SetupFailed) => (msg::EXERCISE_WARNING_SETUP, problem.message.as_str()),
     };
-    (t.s(sentence), detail)
+    (t.s(sentence).into(), detail)
 }
 
 #[cfg(test)]
