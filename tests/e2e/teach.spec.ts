@@ -69,7 +69,7 @@ test("each bad file gets a row, and the others are graded", async ({ open }) => 
   await addCopy(app, "id: two-keys");
   await app.expectText(".notice", "line 1: format: is missing");
   await addCopy(app, EXERCISE);
-  await app.expectVisible("[data-learner]");
+  await expect(app.locator("[data-learner]").nth(1)).toContainText("not counted");
 
   // The time limit of the next job expires at once.
   await app.page.evaluate(() => {
@@ -85,7 +85,6 @@ test("each bad file gets a row, and the others are graded", async ({ open }) => 
   await grade(app, { "endless.json": good.replace(/"event":\d+/, '"event":199999999') }, 8);
   const refused = await app.cells(".grades.refused tbody tr");
   expect(refused.map(([file, , reason]) => `${file}: ${reason.split(/[:,]/)[0]}`)).toEqual([
-    "Ann_2/r.json: duplicate of Ann_1/r.json",
     "Cy/r.json: not a result file",
     "big.json: too large",
     "cut.zip: the file or archive could not be read",

@@ -9,7 +9,7 @@ mod table;
 use crate::output::{print, report, write_file};
 use crate::progress;
 use gradebook::table::{Row, csv, mark_duplicates};
-use gradebook::{Gradebook, Graded, Learner, Verification};
+use gradebook::{Gradebook, Graded, Learner};
 use protocol::lesson::Lang;
 use protocol::teach::{FileError, Grade, MarkingSchemes, Marks};
 use std::io::{self, Read, Write};
@@ -143,19 +143,20 @@ fn grade_all(options: &Options) -> Result<(), String> {
         }
     });
     progress::clear();
-    let (mut rows, mut marks) = (Vec::new(), Vec::new());
-    for (file, grades) in files.iter().zip(grades.into_inner().expect("lock poisoned")) {
-        for (grade, own) in grades {
-            rows.push((file.name.clone(), grade));
-            marks.push(own);
+    let (grades, mut results) = (grades.into_inner().expect("lock poisoned"), Vec::new());
+    for (file, grades) in files.iter().zip(&grades) {
+        for (grade, marks) in grades {
+            let result = Graded { file: &file.name, grade, marks, is_accepted: false };
+            let is_named = options.accept.iter().any(|name| name == result.name());
+            results.push(Graded { is_accepted: options.accept_all || is_named, ..result });
         }
     }
-    mark_duplicates(&mut rows);
+    let rows = mark_duplicates(&results);
     let text = match format {
         Format::Json => table::json(&rows),
         Format::Html => table::html(&rows),
         Format::Csv => csv(&rows),
-        Format::Gradebook => gradebook(&rows, &marks, options)?,
+        Format::Gradebook => gradebook(&rows, &results, options)?,
     };
     match &options.output {
         Some(path) => write_file(path, &text),
@@ -163,28 +164,23 @@ fn grade_all(options: &Options) -> Result<(), String> {
     }
 }
 
-/// Formats the gradebook. It has no room for why a result was rejected or a total is empty, so that goes to standard
+/// Formats the gradebook. It has no room for why a result was rejected or awaits acceptance, so that goes to standard
 /// error. Fails if `--accept` names no row.
-fn gradebook(rows: &[Row], marks: &[Marks], options: &Options) -> Result<String, String> {
+fn gradebook(rows: &[Row], results: &[Graded], options: &Options) -> Result<String, String> {
     for (file, grade) in rows {
         grade.refused.iter().for_each(|reason| report(&format!("{file:?} was not graded: {reason}")));
     }
-    let results = rows.iter().zip(marks).map(|((file, grade), marks)| {
-        let result = Graded { file, grade, marks, is_accepted: false };
-        let is_named = options.accept.iter().any(|name| name == result.name());
-        Graded { is_accepted: options.accept_all || is_named, ..result }
-    });
-    let results: Vec<_> = results.collect();
+    let results: Vec<_> =
+        results.iter().zip(rows).map(|(result, (_, grade))| Graded { grade, ..*result }).collect();
     let book = Gradebook::new(&results);
     if let Some(name) = options.accept.iter().find(|name| book.learners.iter().all(|row| row.name != **name))
     {
         return Err(format!("--accept: the gradebook has no learner {name:?}"));
     }
     let scores = book.learners.iter().flat_map(Learner::scores);
-    for score in scores.filter(|score| score.verification == Verification::Unverified) {
-        let result = results[score.result];
+    for result in scores.filter_map(|score| Some(results[score.pending?])) {
         let (name, reason) = (result.name(), result.grade.unverified.as_deref().unwrap_or_default());
-        report(&format!("{name:?} has no total without --accept: {:?} is unverified: {reason}", result.file));
+        report(&format!("{:?} counts only with --accept {name:?}: it is unverified: {reason}", result.file));
     }
     Ok(book.csv())
 }

@@ -8,15 +8,15 @@
 //! ```
 //!
 //! A score is the number of goals that were met without their solution having been shown. A learner with an unverified
-//! score has no total until the teacher accepts it. Names come from untrusted files. Two that differ only in case or
-//! spaces keep a row each, because only the teacher knows who they are.
+//! score has no total until the teacher accepts it, and until then it does not displace a verified one. Names come from
+//! untrusted files. Two that differ only in case or spaces keep a row each, because only the teacher knows who they are.
 
 pub mod table;
 
 use protocol::teach::{Grade, Marks, name_key};
 use std::fmt;
 
-/// A result, after [`table::mark_duplicates`].
+/// A result. Those of a [`Gradebook`] have been through [`table::mark_duplicates`].
 #[derive(Clone, Copy)]
 pub struct Graded<'a> {
     pub file: &'a str,
@@ -35,8 +35,15 @@ impl<'a> Graded<'a> {
         }
     }
 
-    fn score(self) -> usize {
+    /// Returns the number of goals that were met without their solution.
+    pub fn score(self) -> usize {
         self.grade.goals().0 - self.marks.shown
+    }
+
+    /// Orders the results under one name. The greatest counts.
+    fn rank(self) -> impl Ord {
+        let (verification, is_started) = (self.verification(), self.marks.is_started);
+        (is_started, verification != Verification::Unverified, self.score(), verification, self.grade.done())
     }
 
     fn verification(self) -> Verification {
@@ -98,6 +105,8 @@ pub struct Learner {
     pub cells: Vec<Cell>,
     /// What needs the teacher's attention, each once.
     pub notes: Vec<Note>,
+    /// The indexes of the learner's results among those that the gradebook was made from.
+    pub results: Vec<usize>,
 }
 
 /// What a learner has reached in an exercise.
@@ -128,6 +137,8 @@ pub struct Score {
     pub stopped_at: Option<usize>,
     /// The index of the result among those that the gradebook was made from.
     pub result: usize,
+    /// The index of the unverified result that counts once it is accepted: this one, or a better one.
+    pub pending: Option<usize>,
 }
 
 /// Something about a learner's results that the teacher should look at.
@@ -180,6 +191,14 @@ impl Learner {
     /// Returns the number of goals that were met without their solution, unless a score awaits acceptance.
     pub fn total(&self) -> Option<usize> {
         self.scores().map(|score| (score.verification != Verification::Unverified).then_some(score.met)).sum()
+    }
+
+    /// Returns whether the unverified results are accepted, or `None` if that makes no difference.
+    pub fn acceptance(&self) -> Option<bool> {
+        if self.scores().any(|score| score.pending.is_some()) {
+            return Some(false);
+        }
+        self.scores().any(|score| score.verification == Verification::Accepted).then_some(true)
     }
 
     fn note(&mut self, note: Note) {
@@ -294,16 +313,14 @@ fn learner(
     exercises: &[Exercise],
     copies: &[(usize, usize)],
 ) -> Learner {
-    let mut learner = Learner { name: name.to_owned(), cells: Vec::new(), notes: Vec::new() };
+    let mut learner =
+        Learner { name: name.to_owned(), cells: Vec::new(), notes: Vec::new(), results: own.to_vec() };
     let is_graded = |index: &usize| results[*index].grade.refused.is_none();
     let of = |id| own.iter().copied().filter(move |index| results[*index].grade.lesson == id);
-    let is_repeat = |index: usize| !results[index].marks.title.is_empty();
-    let is_blank = |index: usize| is_graded(&index) || is_repeat(index) && !results[index].marks.is_started;
     for exercise in exercises {
         let started = || of(&*exercise.id).filter(is_graded).filter(|index| results[*index].marks.is_started);
-        let rank = |index: &usize| (results[*index].score(), results[*index].verification());
-        let Some(index) = started().rev().max_by_key(rank) else {
-            learner.cells.push(match of(&exercise.id).map(is_blank).max() {
+        let Some(index) = started().rev().max_by_key(|index| results[*index].rank()) else {
+            learner.cells.push(match of(&exercise.id).map(|index| is_graded(&index)).max() {
                 Some(true) => Cell::NotStarted,
                 Some(false) => Cell::NotGraded,
                 None => Cell::Missing,
@@ -311,6 +328,12 @@ fn learner(
             continue;
         };
         let best @ Graded { grade, marks, .. } = results[index];
+        let pending = started()
+            .rev()
+            .max_by_key(|other| (Graded { is_accepted: true, ..results[*other] }.rank(), *other == index))
+            .filter(|other| results[*other].verification() == Verification::Unverified);
+        let is_best_of_several = pending.is_none_or(|other| other == index)
+            && started().any(|other| results[other].grade.steps != grade.steps);
         learner.cells.push(Cell::Scored(Score {
             met: best.score(),
             shown: marks.shown,
@@ -319,22 +342,19 @@ fn learner(
             tries: marks.tries.iter().map(|tries| tries.count).sum(),
             stopped_at: grade.steps.iter().flat_map(|step| &step.goals).position(|met| !met),
             result: index,
+            pending,
         }));
         let notes = [
             grade.steps.iter().any(|step| step.solution).then_some(Note::SawSolution),
             copying(index, results, copies),
-            match best.verification() {
-                Verification::Unverified => Some(Note::Unverified),
-                Verification::Accepted => Some(Note::Accepted),
-                Verification::Verified => None,
-            },
-            (started().count() > 1).then_some(Note::SeveralResults),
+            pending.map(|_| Note::Unverified),
+            (best.verification() == Verification::Accepted).then_some(Note::Accepted),
+            is_best_of_several.then_some(Note::SeveralResults),
             exercise.has_versions.then(|| Note::Version(exercise.title.clone(), grade.version.clone())),
         ];
         notes.into_iter().flatten().for_each(|note| learner.note(note));
     }
-    // An exact repeat of a result is rejected too, but takes nothing away.
-    if own.iter().any(|index| !is_graded(index) && !is_repeat(*index)) {
+    if !own.iter().all(is_graded) {
         learner.note(Note::NotGraded);
     }
     if own.iter().any(|index| results[*index].grade.learner.is_empty()) {
@@ -372,11 +392,11 @@ mod tests {
     }
 
     fn accepting<const N: usize>(is_accepted: bool, results: [(table::Row, Marks); N]) -> Gradebook {
-        let (mut rows, marks): (Vec<_>, Vec<_>) = results.into_iter().unzip();
-        table::mark_duplicates(&mut rows);
-        let graded =
-            rows.iter().zip(&marks).map(|((file, grade), marks)| Graded { file, grade, marks, is_accepted });
-        Gradebook::new(&graded.collect::<Vec<_>>())
+        let given =
+            results.each_ref().map(|((file, grade), marks)| Graded { file, grade, marks, is_accepted });
+        let rows = table::mark_duplicates(&given);
+        let marked = given.iter().zip(&rows).map(|(result, (_, grade))| Graded { grade, ..*result });
+        Gradebook::new(&marked.collect::<Vec<_>>())
     }
 
     fn lines(book: &Gradebook) -> Vec<String> {
@@ -423,6 +443,17 @@ mod tests {
     }
 
     #[test]
+    fn a_verified_result_counts_until_a_better_unverified_one_is_accepted() {
+        let mut results = [result("Ann", "a", 2), result("Ann", "a", 3)];
+        results[1].0.1.unverified = Some("edited".into());
+        let outcomes = [false, true].map(|is_accepted| {
+            let ann = accepting(is_accepted, results.clone()).learners.remove(0);
+            (ann.total(), ann.scores().find_map(|score| score.pending), ann.acceptance())
+        });
+        assert_eq!(outcomes, [(Some(2), Some(1), Some(false)), (Some(3), None, Some(true))]);
+    }
+
+    #[test]
     fn tries_do_not_affect_the_score() {
         let mut results = [result("Ann", "a", 3), result("Bo", "a", 3)];
         for ((_, marks), count) in results.iter_mut().zip([1, 16]) {
@@ -460,7 +491,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rejected_result_is_noted_unless_it_repeats_another() {
+    fn a_rejected_result_is_noted_and_a_repeated_one_is_not() {
         let grade = Grade { learner: "Bo".into(), lesson: "a".into(), ..Grade::refused("damaged".into()) };
         let nameless = (("x.json".into(), Grade::refused("damaged".into())), Marks::default());
         let book = book([

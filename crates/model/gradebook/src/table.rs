@@ -1,6 +1,7 @@
 //! The table of grades, with one row per result and one column per goal and question. Names and reasons come from
 //! untrusted files.
 
+use crate::Graded;
 use protocol::teach::{Grade, name_key};
 use protocol::text::printable;
 
@@ -22,42 +23,26 @@ const HEADER: [&str; 11] = [
     "Hints",
 ];
 
-/// Compares the results of each exercise.
+/// Returns a row for each result, compared with the others of its exercise.
 ///
-/// Of several under one name, only the best counts. An exact repeat is rejected, but any other keeps its row, because
-/// two learners can have the same name. Equal inputs under different names are noted on both sides.
-pub fn mark_duplicates(rows: &mut [Row]) {
-    let mut exercises: Vec<Vec<usize>> = Vec::new();
-    for (i, (_, grade)) in rows.iter().enumerate().filter(|(_, row)| row.1.refused.is_none()) {
-        match exercises.iter_mut().find(|class| rows[class[0]].1.lesson == grade.lesson) {
-            Some(class) => class.push(i),
-            None => exercises.push(vec![i]),
-        }
-    }
-    for indexes in exercises {
-        let class: Vec<(Row, String)> =
-            indexes.iter().map(|i| (rows[*i].clone(), name_key(&rows[*i].1.learner))).collect();
-        for (at, i) in indexes.into_iter().enumerate() {
-            compare(&mut rows[i].1, at, &class);
-        }
-    }
-}
-
-/// Marks the grade that has the index `at` among the results of its exercise. Each comes with the key of its name.
-fn compare(grade: &mut Grade, at: usize, class: &[(Row, String)]) {
-    let name = &class[at].1;
-    let own =
-        || class.iter().enumerate().filter(|(_, (_, other))| other == name).map(|(i, (row, _))| (i, row));
-    if let Some((_, (file, _))) = own().find(|(i, (_, other))| *i < at && other == grade) {
-        let (learner, lesson) = (grade.learner.clone(), grade.lesson.clone());
-        *grade = Grade { learner, lesson, ..Grade::refused(format!("duplicate of {file}")) };
-        return;
-    }
-    let versions = own().filter(|(_, (_, g))| g.version == grade.version);
-    let best = versions.rev().max_by_key(|(_, (_, g))| (g.goals(), g.unverified.is_none(), g.done()));
-    let twin = class.iter().find(|((_, g), other)| g.fingerprint == grade.fingerprint && other != name);
-    grade.same_name = best.filter(|(best, _)| *best != at && !name.is_empty()).map(|(_, row)| row.0.clone());
-    grade.same_inputs = twin.filter(|_| !grade.fingerprint.is_empty()).map(|(row, _)| row.0.clone());
+/// Of several under one name, only the best counts. The others keep their rows, because two learners can have the same
+/// name. Equal inputs are noted on both sides, unless they are under the same name.
+pub fn mark_duplicates(results: &[Graded]) -> Vec<Row> {
+    let names: Vec<String> = results.iter().map(|result| name_key(&result.grade.learner)).collect();
+    let row = |(at, Graded { file, grade, .. }): (usize, &Graded)| {
+        let is_comparable = |other: &Grade| {
+            grade.refused.is_none() && other.refused.is_none() && other.lesson == grade.lesson
+        };
+        let class = || (0..results.len()).filter(|i| is_comparable(results[*i].grade));
+        let is_own = |i: usize| i == at || !names[at].is_empty() && names[i] == names[at];
+        let own = class().filter(|i| is_own(*i) && results[*i].grade.version == grade.version);
+        let best = own.rev().max_by_key(|i| results[*i].rank()).filter(|best| *best != at);
+        let twin = class().find(|i| !is_own(*i) && results[*i].grade.fingerprint == grade.fingerprint);
+        let [same_name, same_inputs] = [best, twin.filter(|_| !grade.fingerprint.is_empty())]
+            .map(|other| other.map(|i| results[i].file.to_owned()));
+        (file.to_string(), Grade { same_name, same_inputs, ..Grade::clone(grade) })
+    };
+    results.iter().enumerate().map(row).collect()
 }
 
 /// Returns the letter of an option that is counted from 1.
@@ -163,7 +148,7 @@ pub fn csv(rows: &[Row]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::teach::Claim;
+    use protocol::teach::{Claim, Marks};
 
     fn row(file: &str, learner: &str) -> Row {
         let steps = vec![
@@ -175,6 +160,12 @@ mod tests {
             file.into(),
             Grade { learner, lesson, steps, right: vec![Some(2), None], fingerprint, ..Grade::default() },
         )
+    }
+
+    fn marked(rows: &[Row], is_accepted: bool) -> Vec<Row> {
+        let marks = &Marks::default();
+        let graded = rows.iter().map(|(file, grade)| Graded { file, grade, marks, is_accepted });
+        mark_duplicates(&graded.collect::<Vec<_>>())
     }
 
     #[test]
@@ -207,20 +198,28 @@ mod tests {
         let mut rows = [row("early", "Ann"), row("forged", "ann"), row("late", "Ann")];
         rows[0].1.steps[0].goals[0] = false;
         rows[1].1.unverified = Some("edited".into());
-        mark_duplicates(&mut rows);
-        let marks = rows.each_ref().map(|(_, grade)| (grade.goals().0, grade.same_name.as_deref()));
-        assert_eq!(marks, [(0, Some("late")), (1, Some("late")), (1, None)]);
-        assert_eq!(rows.map(|row| summary(&row)[4].clone()), ["not counted", "unverified", "not done"]);
+        rows[1].1.steps[0].goals[1] = true;
+        let [before, after] = [false, true].map(|is_accepted| marked(&rows, is_accepted));
+        let marks = [0, 1, 2].map(|i| (before[i].1.goals().0, before[i].1.same_name.as_deref()));
+        assert_eq!(marks, [(0, Some("late")), (2, Some("late")), (1, None)]);
+        assert_eq!(
+            [0, 1, 2].map(|i| summary(&before[i])[4].clone()),
+            ["not counted", "unverified", "not done"]
+        );
+        assert_eq!(after[2].1.same_name.as_deref(), Some("forged"));
     }
 
     #[test]
     fn a_repeated_result_counts_once_and_a_copied_one_is_noted() {
-        let mut rows = [row("a", "Ann"), row("a (1)", "Ann"), row("b", "Bob")];
-        mark_duplicates(&mut rows);
+        let rows = marked(&[row("a", "Ann"), row("a (1)", "Ann"), row("b", "Bob")], false);
         let verdicts: Vec<_> = cells(&rows)[1..].iter().map(|cells| cells[4..6].join(": ")).collect();
         assert_eq!(
             verdicts,
-            ["not done: same inputs as b", "not graded: duplicate of a", "not done: same inputs as a"]
+            [
+                "not done: same inputs as b",
+                "not counted: same inputs as b; same name as a, which counts instead",
+                "not done: same inputs as a"
+            ]
         );
     }
 }

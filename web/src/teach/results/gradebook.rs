@@ -23,7 +23,7 @@ fn note(t: T, note: &Note) -> String {
 }
 
 /// Renders a score as a button, whose `value` is the index of its result.
-fn cell(t: T, cell: &Cell) -> Html {
+fn cell(t: T, cell: &Cell, entries: &[Entry]) -> Html {
     let (class, text) = match cell {
         Cell::Missing => ("dim-text", msg::GRADEBOOK_MISSING),
         Cell::NotStarted => ("dim-text", msg::GRADEBOOK_NOT_STARTED),
@@ -46,6 +46,15 @@ fn cell(t: T, cell: &Cell) -> Html {
                             { say!(t, msg::GRADEBOOK_TRIES, n = score.answers, tries = score.tries) }
                         </div>
                     }
+                    if let Some(better) = score.pending.filter(|pending| *pending != score.result) {
+                        <div class="warn">
+                            <button class="link" value={better.to_string()}>
+                                { entries[better].graded().score() }
+                            </button>
+                            { " " }
+                            { t.s(msg::RESULTS_UNVERIFIED) }
+                        </div>
+                    }
                 </td>
             };
         }
@@ -55,12 +64,9 @@ fn cell(t: T, cell: &Cell) -> Html {
 
 /// Renders the checkbox that accepts a learner's unverified results, if there are any.
 fn acceptance(props: &Props, learner: &Learner, entries: &[Entry]) -> Option<Html> {
+    let (t, dispatcher, checked) = (props.ui.t, props.ui.dispatcher.clone(), learner.acceptance()?);
     let digests: Vec<_> =
-        learner.scores().filter_map(|score| entries[score.result].marks.digest.clone()).collect();
-    if digests.is_empty() {
-        return None;
-    }
-    let (t, dispatcher, checked) = (props.ui.t, props.ui.dispatcher.clone(), learner.total().is_some());
+        learner.results.iter().filter_map(|index| entries[*index].marks.digest.clone()).collect();
     let label = say!(t, msg::GRADEBOOK_ACCEPT_LABEL, name = learner.name);
     let onchange = move |_| dispatcher.dispatch(ResultsAction::Accept(digests.clone(), !checked));
     Some(html! {
@@ -93,7 +99,7 @@ pub fn render(props: &Props, book: &Gradebook, entries: &std::rc::Rc<Vec<Entry>>
         html! {
             <tr>
                 <th scope="row" title={learner.name.clone()}><bdi>{ &learner.name }</bdi></th>
-                { for learner.cells.iter().map(|each| cell(t, each)) }
+                { for learner.cells.iter().map(|each| cell(t, each, entries)) }
                 <td><span class="sum">{ learner.total() }</span>{ acceptance(props, learner, entries) }</td>
                 <td class="warn notes">{ notes.join(" · ") }</td>
             </tr>

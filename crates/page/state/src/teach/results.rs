@@ -84,7 +84,8 @@ impl Entry {
         all.into_iter().filter_map(|(name, meaning, detail)| Some((name, meaning, detail?))).collect()
     }
 
-    fn graded(&self) -> Graded<'_> {
+    /// Returns it as the gradebook reads it.
+    pub fn graded(&self) -> Graded<'_> {
         Graded { file: &self.file, grade: &self.grade, marks: &self.marks, is_accepted: self.is_accepted }
     }
 
@@ -171,13 +172,11 @@ impl Results {
     pub fn entries(&self) -> Vec<Entry> {
         let mut entries: Vec<Entry> =
             self.files.iter().flat_map(|file| file.entries.clone().unwrap_or_default()).collect();
-        let mut rows = rows(&entries);
-        mark_duplicates(&mut rows);
-        for (entry, (_, grade)) in entries.iter_mut().zip(rows) {
-            entry.replay.take_if(|_| grade.refused.is_some());
-            entry.grade = grade;
+        for entry in &mut entries {
             entry.is_accepted = entry.marks.digest.as_ref().is_some_and(|own| self.accepted.contains(own));
         }
+        let rows = mark_duplicates(&entries.iter().map(Entry::graded).collect::<Vec<_>>());
+        entries.iter_mut().zip(rows).for_each(|(entry, (_, grade))| entry.grade = grade);
         for (copy, original) in renamed_copies(&entries.iter().map(Entry::graded).collect::<Vec<_>>()) {
             entries[copy].copying = Some(Copying::MadeUnder(entries[original].name().to_owned()));
             entries[original].copying.get_or_insert(Copying::Original);
