@@ -3,7 +3,7 @@
 //! ```text
 //!   Learner,Immutable settings (5),Leader failure (6),Total (11),Solutions shown,Look at,Answers,Tries
 //!   Ann,5,6,11,0,,4,19
-//!   Bo,2,,,0,a result is unverified,1,1
+//!   Bo,2,,,0,a result is unverified (made under another name),1,1
 //!   Cy,4,5,9,1,saw a solution,4,4
 //! ```
 //!
@@ -145,8 +145,8 @@ pub struct Score {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     SawSolution,
-    /// A result does not agree with its replay.
-    Unverified,
+    /// A result does not agree with its replay, for this reason.
+    Unverified(String),
     /// It does not, and the teacher has accepted it.
     Accepted,
     /// A result is a renamed copy of this learner's.
@@ -169,7 +169,7 @@ impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         match self {
             Note::SawSolution => f.write_str("saw a solution"),
-            Note::Unverified => f.write_str("a result is unverified"),
+            Note::Unverified(reason) => write!(f, "a result is unverified ({reason})"),
             Note::Accepted => f.write_str("an unverified result was accepted"),
             Note::MadeUnder(name) => write!(f, "made under the name {name}"),
             Note::SameInputs(name) => write!(f, "same inputs as {name}"),
@@ -246,12 +246,18 @@ impl Gradebook {
         Some((totals.len(), (100 * totals.iter().sum::<usize>()).checked_div(self.goals() * totals.len())?))
     }
 
-    /// Returns the goal at which the most learners stopped, as its exercise and its index there, with their number.
+    /// Returns the number of learners who have no total yet, and so are in no figure about the class.
+    pub fn left_out(&self) -> usize {
+        self.learners.iter().filter(|learner| learner.total().is_none()).count()
+    }
+
+    /// Returns the goal at which the most learners with a total stopped, as its exercise and its index there, with their
+    /// number.
     pub fn most_stopped_at(&self) -> Option<(&Exercise, usize, usize)> {
         let mut most: Option<(&Exercise, usize, usize)> = None;
         for (column, exercise) in self.exercises.iter().enumerate() {
             let mut counts = vec![0; exercise.goals];
-            for learner in &self.learners {
+            for learner in self.learners.iter().filter(|learner| learner.total().is_some()) {
                 if let Cell::Scored(Score { stopped_at: Some(goal), .. }) = learner.cells[column] {
                     counts[goal] += 1;
                 }
@@ -347,7 +353,7 @@ fn learner(
         let notes = [
             grade.steps.iter().any(|step| step.solution).then_some(Note::SawSolution),
             copying(index, results, copies),
-            pending.map(|_| Note::Unverified),
+            pending.and_then(|other| results[other].grade.unverified.clone()).map(Note::Unverified),
             (best.verification() == Verification::Accepted).then_some(Note::Accepted),
             is_best_of_several.then_some(Note::SeveralResults),
             exercise.has_versions.then(|| Note::Version(exercise.title.clone(), grade.version.clone())),
@@ -434,12 +440,14 @@ mod tests {
         let mut results = [result("Ann", "a", 3), result("Bo", "a", 2), result("Bo", "b", 3)];
         results[1].0.1.unverified = Some("edited".into());
         let [before, after] = [false, true].map(|is_accepted| accepting(is_accepted, results.clone()));
-        assert_eq!(lines(&before)[1..], ["Ann,3,,3,0,,0,0", "Bo,2,3,,0,a result is unverified,0,0"]);
+        assert_eq!(lines(&before)[1..], ["Ann,3,,3,0,,0,0", "Bo,2,3,,0,a result is unverified (edited),0,0"]);
         assert_eq!(
             lines(&after)[1..],
             ["Ann,3,,3,0,,0,0", "Bo,2,3,5,0,an unverified result was accepted,0,0"]
         );
         assert_eq!([before.average(), after.average()], [Some((1, 50)), Some((2, 66))]);
+        let figures = [before, after].map(|book| (book.left_out(), book.most_stopped_at().map(|(.., n)| n)));
+        assert_eq!(figures, [(1, None), (0, Some(1))]);
     }
 
     #[test]

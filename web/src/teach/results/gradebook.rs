@@ -10,7 +10,7 @@ use crate::state::teach::results::{Entry, ResultsAction};
 fn note(t: T, note: &Note) -> String {
     match note {
         Note::SawSolution => t.s(msg::GRADEBOOK_NOTE_SOLUTION).into(),
-        Note::Unverified => t.s(msg::GRADEBOOK_NOTE_UNVERIFIED).into(),
+        Note::Unverified(reason) => say!(t, msg::GRADEBOOK_NOTE_UNVERIFIED, reason),
         Note::Accepted => t.s(msg::GRADEBOOK_NOTE_ACCEPTED).into(),
         Note::MadeUnder(name) => say!(t, msg::GRADEBOOK_NOTE_RENAMED, name),
         Note::SameInputs(name) => say!(t, msg::GRADEBOOK_NOTE_COPY, name),
@@ -114,6 +114,10 @@ pub fn render(props: &Props, book: &Gradebook, entries: &std::rc::Rc<Vec<Entry>>
                 if let Some((exercise, goal, n)) = book.most_stopped_at() {
                     { " " }
                     { say!(t, msg::GRADEBOOK_STOPPED, goal = goal + 1, n, title = exercise.title) }
+                }
+                if book.left_out() > 0 {
+                    { " " }
+                    <span class="warn">{ say!(t, msg::GRADEBOOK_LEFT_OUT, n = book.left_out()) }</span>
                 }
             </p>
             <table class="grades gradebook" {onclick}>

@@ -132,7 +132,8 @@ fn the_gradebook_keeps_names_apart_that_differ_in_spaces_and_flags_a_claim_witho
         book.csv().lines().skip(1).collect::<Vec<_>>(),
         [
             "piyo,1,1,0,the name resembles piyo ,0,0",
-            "piyo ,0,,0,\"a result is unverified; the name resembles piyo\",0,0"
+            "piyo ,0,,0,\"a result is unverified (edited, or made by another version of etcdscope: it claims goal 1 of \
+            step 1 as met, the replay finds it not met); the name resembles piyo\",0,0"
         ]
     );
     assert_eq!(works.map(|work| work.marks.digest.is_some()), [false, true]);

@@ -75,7 +75,7 @@ fn grades_a_directory_of_results() {
     let row = |flags: &[&str]| etcdscope(&[&grade[..], flags].concat()).lines().nth(1).unwrap().to_owned();
     assert_eq!(
         row(&["--format", "gradebook"]),
-        "bob.json,1,,0,\"a result is unverified; no name was entered\",1,1"
+        format!("bob.json,1,,0,\"a result is unverified ({reason}); no name was entered\",1,1")
     );
     let accepted = "bob.json,1,1,0,\"an unverified result was accepted; no name was entered\",1,1";
     assert_eq!([row(&["--accept", "bob.json"]), row(&["--accept-all"])], [accepted; 2]);
