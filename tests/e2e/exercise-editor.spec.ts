@@ -44,6 +44,7 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
   const color = { resource: "cm", name: "demo", field: "data.colour", value: "blue" };
   await addGoal(app, "field", "steps.1.goals.0", color);
   await expect(app.locator('[id="steps.1.goals.0.form.name.offers"] [value="demo"]')).toBeAttached();
+  await expect(app.locator('[id="steps.1.goals.0.form.name.offers"] [value="shop"]')).not.toBeAttached();
   await app.expectVisible('.exercise-goal[data-met="false"]');
   const patch = `kubectl patch configmap demo -p '{"data":{"color":"blue"}}'`;
   await record(app, "record-solution", patch, "demo patched");

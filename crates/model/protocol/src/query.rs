@@ -177,8 +177,9 @@ queries! {
     DeletedKeys(DeletedKeysQuery { search: String, at: Option<i64> }) -> backup::DeletedKeys;
     /// The object that a revision wrote or deleted, ready to be applied again.
     OldObject(OldObjectQuery { key: Vec<u8>, revision: i64 }) -> Result<backup::OldObject, backup::ValueError>;
-    /// The `count` keys that were created last, newest first.
-    NewestKeys(NewestKeysQuery { count: u16 }) -> Vec<KeyName>;
+    /// The `count` keys that were created last, newest first. A `resource`, under any name that kubectl accepts, limits
+    /// them to its objects.
+    NewestKeys(NewestKeysQuery { count: u16, resource: Option<String> }) -> Vec<KeyName>;
 }
 
 /// Filters requests by client.

@@ -1,13 +1,11 @@
 //! The form's controls. Each shows the value at a path of the draft, and writes it back.
 
-use protocol::query::KeyName;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::problems::{self, Located};
 use crate::components::text_field::TextField;
 use crate::host::exercise::{Draft, Exercise, Tools};
-use crate::state::ptr::Ptr;
 use crate::state::teach::edits::{self, Document};
 use crate::ui::{Icon, icon, typed};
 use i18n::{Msg, T, msg, say, vars};
@@ -21,8 +19,8 @@ pub struct Form {
     /// Receives the draft's new text.
     pub edit: Callback<String>,
     pub problems: Located,
-    /// The newest keys of the preview's cluster, once they are known.
-    pub keys: Option<Ptr<Vec<KeyName>>>,
+    /// Whether the preview's cluster is running.
+    pub has_preview: bool,
 }
 
 /// What a text field holds.

@@ -7,8 +7,9 @@ use yew::prelude::*;
 
 use super::fields::{Form, Kind, focus};
 use crate::components::text_field::TextField;
+use crate::effects::query::use_query;
 use crate::state::teach::edits::{self, Document};
-use crate::state::teach::goal_presets::{Offer, PRESETS, Parameter, Preset};
+use crate::state::teach::goal_presets::{GoalForm, Offer, PRESETS, Parameter, Preset};
 use crate::ui::{Icon, icon, typed};
 
 /// Renders the goals of the step with this index. `evaluated` is empty while the preview is behind the draft.
@@ -171,17 +172,35 @@ fn options(t: T, all: impl Iterator<Item = (&'static str, Msg)>, current: &str) 
     .collect()
 }
 
+#[derive(Properties, PartialEq)]
+struct SuggestionsProps {
+    id: String,
+    goal: GoalForm,
+    offer: Offer,
+}
+
+/// What the preview's cluster has for a field of a goal's form.
+#[component(Suggestions)]
+fn suggestions(SuggestionsProps { id, goal, offer }: &SuggestionsProps) -> Html {
+    let keys = use_query(goal.query(*offer)).found();
+    let values = keys.iter().flat_map(|keys| goal.suggestions(*offer, keys));
+    html! {
+        <datalist id={id.clone()}>
+            for value in values { <option key={value} value={value.to_owned()} /> }
+        </datalist>
+    }
+}
+
 /// Renders the form of the goal at this path, if it has one.
 fn parameters(form: &Form, goal: &str) -> Option<Html> {
     let (t, filled) = (form.t, edits::goal_form(&form.draft(), goal)?);
-    let keys = form.keys.as_ref().map_or(&[][..], |keys| keys.as_slice());
     let parameter = |(index, Parameter { name, label, offer, .. }): (usize, &Parameter)| {
         let (path, value) = (format!("{goal}.form.{name}"), filled.values[index].clone());
         let (goal, before) = (goal.to_owned(), filled.clone());
         let set = form.on(move |form, value: String| {
             form.change(|draft| edits::fill_goal(draft, t, &goal, before.clone(), index, value))
         });
-        let (list, suggestions) = (format!("{path}.offers"), filled.suggestions(*offer, keys));
+        let list = format!("{path}.offers");
         let example = if let Offer::Example(example) = offer { Some(*example) } else { None };
         html! {
             <label class="field" key={*name}>
@@ -206,9 +225,7 @@ fn parameters(form: &Form, goal: &str) -> Option<Html> {
                             oninput={set.reform(|e: InputEvent| typed(&e))}
                         />
                     </TextField>
-                    <datalist id={list}>
-                        for value in suggestions { <option key={value} value={value.to_owned()} /> }
-                    </datalist>
+                    if form.has_preview { <Suggestions id={list} goal={filled.clone()} offer={*offer} /> }
                 }
             </label>
         }

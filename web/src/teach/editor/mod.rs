@@ -18,7 +18,6 @@ mod worksheet;
 
 use i18n::msg;
 use protocol::lesson::Lesson;
-use protocol::query::NewestKeysQuery;
 use protocol::slides::Script;
 use yew::prelude::*;
 
@@ -30,7 +29,6 @@ use self::source::Source;
 use self::toolbar::DraftBar;
 use crate::components::upload;
 use crate::effects::drafts::{DraftsAction, use_drafts};
-use crate::effects::query::use_query;
 use crate::host::exercise::{self, Draft, Tools};
 use crate::state::components::files::handler::Handler;
 use crate::state::components::files::upload::UploadTarget;
@@ -40,9 +38,6 @@ use crate::state::teach::editor::{self, Editor};
 use crate::state::teach::problems::Place;
 use crate::state::teach::{TeachTab, edits};
 use crate::ui::Ui;
-
-/// The number of the preview's keys and objects that the form of a goal offers.
-const OFFERED_KEYS: u16 = 500;
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
@@ -131,15 +126,13 @@ fn workspace(WorkspaceProps { outer, resources }: &WorkspaceProps) -> Html {
         .map_or(&[][..], |step| &step.actions[step.ordered..]);
     let reporter = ui.clone();
     use_effect_with(draft, move |draft| reporter.dispatch(EditorIntent::Edit(draft.clone())));
-    let keys =
-        use_query((*visible && preview.is_some()).then_some(NewestKeysQuery { count: OFFERED_KEYS })).found();
     let form = exercise.as_ref().clone().map(|exercise| Form {
         t,
         exercise,
         tools: tools.clone(),
         edit: edit.clone(),
         problems: problems.located(t),
-        keys,
+        has_preview: preview.is_some(),
     });
     let recorder =
         use_recorder(ui, editor, preview.is_some(), form.clone().filter(|_| problems.is_valid()), *visible);

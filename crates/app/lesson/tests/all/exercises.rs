@@ -237,8 +237,7 @@ steps: [{text: A}]
     }
     assert_eq!(probe.resource("wd").as_deref(), Ok("widgets.example.com"));
     assert_eq!(probe.resource("nope"), Err(r#"the server doesn't have a resource type "nope""#.into()));
-    let keys = probe.newest_keys(5).unwrap();
-    let web =
-        keys.into_iter().find(|key| key.key == "/registry/deployments/default/web").unwrap().object.unwrap();
+    assert_eq!(probe.newest_keys(5, Some("nope")), Some(Vec::new()));
+    let web = probe.newest_keys(1, Some("deploy")).unwrap().remove(0).object.unwrap();
     assert_eq!([web.resource, web.namespace, web.name], ["deployments.apps", "default", "web"]);
 }

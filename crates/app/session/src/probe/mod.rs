@@ -391,8 +391,9 @@ impl Probe<'_> {
         found.map(|found| qualified(&found.group, &found.resource)).ok_or_else(|| no_resource(name))
     }
 
-    /// Lists the `limit` keys that were created last, newest first. Returns `None` while no member runs.
-    pub fn newest_keys(&self, limit: usize) -> Option<Vec<KeyName>> {
+    /// Lists the `limit` keys that were created last, newest first: of all, or of the objects of a
+    /// [resource](Self::resource). Returns `None` while no member runs.
+    pub fn newest_keys(&self, limit: usize, resource: Option<&str>) -> Option<Vec<KeyName>> {
         let mut stored = self.world.with_store(|s| store::list(s, ""))?;
         stored.sort_by_key(|kv| std::cmp::Reverse(kv.create_revision));
         let running = self.world.apiservers().iter().find_map(|s| s.with_server(|s| s.registries()));
@@ -405,8 +406,12 @@ impl Probe<'_> {
             let resource = qualified(&info.group, &info.resource);
             Some(ObjectName { resource, namespace: namespace.into(), name: name.into() })
         };
-        let keys = stored.iter().take(limit).map(|kv| text(&kv.key));
-        Some(keys.map(|key| KeyName { object: object(&key), key }).collect())
+        let resource = resource.map(|name| self.resource(name).unwrap_or_default());
+        let is_wanted = |key: &KeyName| {
+            resource.is_none() || key.object.as_ref().map(|object| &object.resource) == resource.as_ref()
+        };
+        let keys = stored.iter().map(|kv| text(&kv.key)).map(|key| KeyName { object: object(&key), key });
+        Some(keys.filter(is_wanted).take(limit).collect())
     }
 
     /// Reports whether a running API server has a resource, which is qualified as in `deployments.apps`.

@@ -240,7 +240,9 @@ impl QueryContext<'_> {
             AnyQuery::OldObject(q) => q.found_if_available(
                 world.with_store(|s| backup::old_object(s, &decrypt, &q.key, q.revision)),
             ),
-            AnyQuery::NewestKeys(q) => q.found_if_available(Probe { world }.newest_keys(q.count.into())),
+            AnyQuery::NewestKeys(q) => {
+                q.found_if_available(Probe { world }.newest_keys(q.count.into(), q.resource.as_deref()))
+            }
             AnyQuery::Guarantees(q) => q.found_if_some(self.workload.query(world)),
             AnyQuery::Scenario(q) => q.found_if_some((self.turn)(&q.position)),
             AnyQuery::Lesson(q) => q.found_if_some((self.lesson)(q.lang)),

@@ -3,7 +3,10 @@
 use std::collections::BTreeSet;
 
 use i18n::{Msg, T, msg, say};
-use protocol::query::KeyName;
+use protocol::query::{KeyName, NewestKeysQuery};
+
+/// The number of the preview's keys and objects that a field offers.
+const OFFERED_KEYS: u16 = 500;
 
 /// A kind of goal in the list.
 pub struct Preset {
@@ -78,6 +81,12 @@ pub struct GoalForm {
     pub values: Vec<String>,
 }
 
+impl PartialEq for GoalForm {
+    fn eq(&self, other: &GoalForm) -> bool {
+        (self.preset.id, &self.values) == (other.preset.id, &other.values)
+    }
+}
+
 impl GoalForm {
     /// Returns the name of the goal's field that has the expression.
     pub fn field(&self) -> &'static str {
@@ -101,23 +110,32 @@ impl GoalForm {
         self.preset.parameters.iter().zip(&self.values).map(value).collect()
     }
 
-    /// Returns what a field offers of the preview's `keys`, in their order. Names are those in the form's namespace,
-    /// and of its resource if that is one of those offered.
-    pub fn suggestions<'a>(&self, offer: Offer, keys: &'a [KeyName]) -> Vec<&'a str> {
-        let typed = |offer| {
-            let index = self.preset.parameters.iter().position(|parameter| parameter.offer == offer);
-            index.map_or("", |index| self.values[index].trim())
+    fn typed(&self, offer: Offer) -> &str {
+        let index = self.preset.parameters.iter().position(|parameter| parameter.offer == offer);
+        index.map_or("", |index| self.values[index].trim())
+    }
+
+    /// Returns the query for the preview's keys that a field offers, if it offers any. Namespaces and names are those of
+    /// the form's resource.
+    pub fn query(&self, offer: Offer) -> Option<NewestKeysQuery> {
+        let resource = match offer {
+            Offer::Example(_) | Offer::Choices(_) => return None,
+            Offer::Keys | Offer::Resources => "",
+            Offer::Namespaces | Offer::Names => self.typed(Offer::Resources),
         };
-        let (resource, namespace) = (typed(Offer::Resources), typed(Offer::Namespaces));
-        let objects = || keys.iter().filter_map(|key| key.object.as_ref());
-        let is_offered = objects().any(|object| object.resource == resource);
-        let of_resource = objects().filter(|object| !is_offered || object.resource == resource);
+        Some(NewestKeysQuery { count: OFFERED_KEYS, resource: (!resource.is_empty()).then(|| resource.into()) })
+    }
+
+    /// Returns what a field offers of the result of its [query](Self::query). Names are those in the form's namespace.
+    pub fn suggestions<'a>(&self, offer: Offer, keys: &'a [KeyName]) -> Vec<&'a str> {
+        let namespace = self.typed(Offer::Namespaces);
+        let objects = keys.iter().filter_map(|key| key.object.as_ref());
         let all: Vec<&str> = match offer {
             Offer::Example(_) | Offer::Choices(_) => Vec::new(),
             Offer::Keys => keys.iter().map(|key| key.key.as_str()).collect(),
-            Offer::Resources => objects().map(|object| object.resource.as_str()).collect(),
-            Offer::Namespaces => of_resource.map(|object| object.namespace.as_str()).collect(),
-            Offer::Names => of_resource
+            Offer::Resources => objects.map(|object| object.resource.as_str()).collect(),
+            Offer::Namespaces => objects.map(|object| object.namespace.as_str()).collect(),
+            Offer::Names => objects
                 .filter(|object| object.namespace.is_empty() || object.namespace == namespace)
                 .map(|object| object.name.as_str())
                 .collect(),
@@ -301,14 +319,12 @@ mod tests {
                 name: name.into(),
             }),
         });
-        let offered = |resource: &str, offer| {
-            let values = [resource, "shop", "", "", ""].map(String::from).into();
-            GoalForm { preset: &PRESETS[1], values }.suggestions(offer, &keys)
-        };
-        assert_eq!(offered("", Offer::Resources), ["secrets", "pods", "nodes"]);
-        assert_eq!(offered("", Offer::Namespaces), ["shop", "default"]);
-        assert_eq!(offered("pods", Offer::Names), ["web"]);
-        assert_eq!(offered("po", Offer::Names), ["db", "web", "n"]);
+        let form = GoalForm { preset: &PRESETS[1], values: ["po", "shop", "", "", ""].map(String::from).into() };
+        assert_eq!(form.suggestions(Offer::Resources, &keys), ["secrets", "pods", "nodes"]);
+        assert_eq!(form.suggestions(Offer::Namespaces, &keys), ["shop", "default"]);
+        assert_eq!(form.suggestions(Offer::Names, &keys), ["db", "web", "n"]);
+        let resources = [Offer::Resources, Offer::Names].map(|offer| form.query(offer).unwrap().resource);
+        assert_eq!(resources, [None, Some("po".into())]);
     }
 
     #[test]
