@@ -11,6 +11,7 @@ use page_state::teach::goal_presets::PRESETS;
 use page_state::teach::recording::Recording;
 use page_state::view::{View, ViewAction};
 use page_state::views::keys::KeysAction;
+use protocol::lesson::{Inline, Lang};
 use protocol::slides::Script;
 use protocol::teach::ProblemKind;
 use protocol::worker::Cause;
@@ -343,6 +344,17 @@ fn the_check_says_what_is_there_instead_of_a_goal() {
     ];
     let kinds: Vec<_> = check(&editor.text(), Rules::Basic).into_iter().map(|problem| problem.kind).collect();
     assert_eq!(kinds, expected.map(|found| ProblemKind::Unmet(found.into())));
+}
+
+#[test]
+fn a_goal_shows_its_value_as_it_was_typed() {
+    for value in ["{x}", r#"{"a": {b: 1}}"#, "a`b", r"$`\"] {
+        let mut editor = Editor::new(false);
+        editor.add_goal(0, "field", &["cm", "default", "demo", "data.color", value]);
+        let engine = Player::new(&editor.text()).unwrap().engine;
+        let shown = engine.attempt().unwrap().render(engine.session(), Lang::En);
+        assert_eq!(shown.steps[0].actions[0].text.last(), Some(&Inline::Code(value.into())));
+    }
 }
 
 #[test]

@@ -100,7 +100,8 @@ impl GoalForm {
 
     /// Returns what the learner reads, which is empty for as long.
     pub fn text(&self, t: T) -> String {
-        self.complete().map(|values| (self.preset.text)(t, &values)).unwrap_or_default()
+        let Some(values) = self.complete() else { return String::new() };
+        (self.preset.text)(t, &values.into_iter().map(verbatim).collect::<Vec<_>>())
     }
 
     fn complete(&self) -> Option<Vec<String>> {
@@ -123,7 +124,10 @@ impl GoalForm {
             Offer::Keys | Offer::Resources => "",
             Offer::Namespaces | Offer::Names => self.typed(Offer::Resources),
         };
-        Some(NewestKeysQuery { count: OFFERED_KEYS, resource: (!resource.is_empty()).then(|| resource.into()) })
+        Some(NewestKeysQuery {
+            count: OFFERED_KEYS,
+            resource: (!resource.is_empty()).then(|| resource.into()),
+        })
     }
 
     /// Returns what a field offers of the result of its [query](Self::query). Names are those in the form's namespace.
@@ -266,22 +270,35 @@ fn quote(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\""))
 }
 
-/// Converts a field path such as `data.log-level` to CEL, in which only identifiers can follow a dot.
+/// Returns the markup that shows a value between backticks. Markup has no escapes, so a value with a backtick, or with
+/// what would start a placeholder, becomes a placeholder itself.
+fn verbatim(value: String) -> String {
+    let has_placeholder = value.split('{').skip(1).any(|rest| rest.starts_with(char::is_alphabetic));
+    if has_placeholder || value.contains('`') { format!("{{string({})}}", quote(&value)) } else { value }
+}
+
+/// Converts a field path such as `data.log-level` to CEL, in which only identifiers can follow a dot. The path can also
+/// be written as kubectl's JSONPath, and an index as `containers.0`.
 fn selector(path: &str) -> String {
     // The keys of these maps can contain dots, as `app.kubernetes.io/name` does.
     const MAPS: [&str; 6] = ["data", "binaryData", "labels", "annotations", "matchLabels", "nodeSelector"];
-    let (mut out, mut rest, mut in_map) = (String::new(), path.trim_start_matches('.'), false);
+    let path = path.trim_matches(['\'', '{', '}']).trim_start_matches(['$', '.']);
+    let (mut out, mut rest, mut in_map) = (String::new(), path, false);
     while !rest.is_empty() {
+        let ends_name =
+            |&(at, c): &(usize, char)| c == '[' || c == '.' && !in_map && !rest[..at].ends_with('\\');
         let end = match rest.starts_with('[') {
             true => rest.find(']').map(|bracket| bracket + 1),
-            false => rest.find(|c| c == '[' || c == '.' && !in_map),
+            false => rest.char_indices().find(ends_name).map(|(at, _)| at),
         };
         let (name, after) = rest.split_at(end.unwrap_or(rest.len()));
+        let name = &*name.replace(r"\.", ".");
         let is_identifier = name.starts_with(|c: char| c.is_ascii_alphabetic())
             && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
         out += &match name {
             _ if name.starts_with('[') => name.to_owned(),
             _ if is_identifier => format!(".{name}"),
+            _ if !in_map && name.parse::<u32>().is_ok() => format!("[{name}]"),
             _ => format!("[{}]", quote(name)),
         };
         (rest, in_map) = (after.trim_start_matches('.'), MAPS.contains(&name));
@@ -319,7 +336,8 @@ mod tests {
                 name: name.into(),
             }),
         });
-        let form = GoalForm { preset: &PRESETS[1], values: ["po", "shop", "", "", ""].map(String::from).into() };
+        let form =
+            GoalForm { preset: &PRESETS[1], values: ["po", "shop", "", "", ""].map(String::from).into() };
         assert_eq!(form.suggestions(Offer::Resources, &keys), ["secrets", "pods", "nodes"]);
         assert_eq!(form.suggestions(Offer::Namespaces, &keys), ["shop", "default"]);
         assert_eq!(form.suggestions(Offer::Names, &keys), ["db", "web", "n"]);
@@ -337,5 +355,9 @@ mod tests {
             r#".metadata.labels["app.kubernetes.io/name"]"#
         );
         assert_eq!(selector(r#"spec["a.b"].c-d"#), r#".spec["a.b"]["c-d"]"#);
+        assert_eq!(["{.data.color}", "'{$.data.color}'", ".data.color"].map(selector), [".data.color"; 3]);
+        assert_eq!(selector(r"data.app\.properties"), r#".data["app.properties"]"#);
+        assert_eq!(selector(r"spec.a\.b.c"), r#".spec["a.b"].c"#);
+        assert_eq!(["containers.0.image", "data.0"].map(selector), [".containers[0].image", r#".data["0"]"#]);
     }
 }
