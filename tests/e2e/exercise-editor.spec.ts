@@ -65,6 +65,7 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
   await app.expectAccessible();
 
   await app.do("hand-out");
+  await app.expectAbsent('[data-cell="unchecked"]');
   await app.act(app.locator('[data-choose="with-hints"]').uncheck());
   await app.expectAccessible();
   await app.do("create-handout");
@@ -110,6 +111,7 @@ test("the YAML and the form stay in step, and only valid assignments are handed 
   await app.do("new-draft");
   await expect(field(app, "id")).toHaveValue("apply-2");
   await app.do("hand-out");
+  await app.expectText('[data-cell="unchecked"]', "has not passed Check");
   const listed = await app.locator(".handout fieldset:nth-of-type(2) code").allInnerTexts();
   expect(listed.slice(0, 4)).toEqual(["tour", "apply", "apply-challenge", "revisions"]);
   const [draft, builtIn] = await app.locator('[data-choose="apply"]').all();

@@ -35,8 +35,6 @@ pub(super) struct Props {
     pub editor: Ptr<Editor>,
     /// Whether this browser has stored the teacher's copies.
     pub is_kept: bool,
-    /// Whether the open draft has failed its check.
-    pub failed_check: bool,
     pub onclose: Callback<()>,
 }
 
@@ -116,9 +114,7 @@ async fn prepare(
 }
 
 #[component(Handout)]
-pub(super) fn handout(
-    Props { ui, drafts, resources, editor, is_kept, failed_check, onclose }: &Props,
-) -> Html {
+pub(super) fn handout(Props { ui, drafts, resources, editor, is_kept, onclose }: &Props) -> Html {
     let (t, tools, node) = (ui.t, &resources.tools, use_node_ref());
     use_effect_with(node.clone(), |node| {
         _ = node.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal())
@@ -222,6 +218,8 @@ pub(super) fn handout(
     let close = move |_| dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
     let toggled_hints = Choice { hints: !choice.hints, ..(*choice).clone() };
     let toggled_solutions = Choice { solutions: !choice.solutions, ..(*choice).clone() };
+    let unchecked =
+        chosen(&choice).into_iter().filter(|item| item.is_draft && !editor.passed.contains(&item.text));
     let solutions_label = t.s(msg::HANDOUT_SOLUTIONS).into();
     html! {
         <dialog
@@ -231,8 +229,10 @@ pub(super) fn handout(
             onclose={onclose.reform(|_| ())}
         >
             <h2 id="handout-title">{ t.s(msg::HANDOUT_OPEN) }</h2>
-            if *failed_check && choice.items.contains(&drafts.open) {
-                <p class="warn" data-cell="failed-check">{ t.s(msg::HANDOUT_FAILED_CHECK) }</p>
+            for item in unchecked {
+                <p class="warn" data-cell="unchecked">
+                    { say!(t, msg::HANDOUT_UNCHECKED, title = item.title) }
+                </p>
             }
             if let Some(Some(Ok(assignment))) = outcome {
                 <Links ui={ui.clone()} assignment={assignment.clone()} is_kept={*is_kept} />

@@ -229,7 +229,6 @@ fn workspace(WorkspaceProps { outer, resources }: &WorkspaceProps) -> Html {
                         resources={resources.clone()}
                         editor={editor.clone()}
                         is_kept={*is_library_stored}
-                        failed_check={problems.failed_check()}
                         onclose={hand_out(false)}
                     />
                 }

@@ -74,11 +74,6 @@ impl Problems {
         self.valid
     }
 
-    /// Reports whether Check has found an error in the current text, such as a solution that does not work.
-    pub fn failed_check(&self) -> bool {
-        self.state == State::Failed && self.list.iter().any(|problem| !problem.is_warning())
-    }
-
     /// Returns the errors that have a line number, without the warnings.
     pub fn errors(&self) -> Vec<Problem> {
         self.list.iter().filter(|problem| !problem.is_warning() && problem.line > 0).cloned().collect()

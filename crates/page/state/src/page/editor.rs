@@ -141,9 +141,12 @@ impl Page {
     /// text counts.
     pub(super) fn validated(&mut self, text: String, is_checked: bool, outcome: Result<JobResult, JobError>) {
         if text == self.session.teach.editor.draft.text {
-            let editor = self.editor_mut();
+            let (editor, found) = (self.editor_mut(), problems::found(outcome));
+            if is_checked && found.iter().all(|problem| problem.is_warning()) {
+                editor.passed.push(text.clone());
+            }
             let report = if is_checked { &mut editor.checked } else { &mut editor.parsed };
-            *report = Some((text, Some(problems::found(outcome))));
+            *report = Some((text, Some(found)));
         }
     }
 

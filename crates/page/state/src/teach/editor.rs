@@ -54,6 +54,8 @@ pub struct Editor {
     pub parsed: Report,
     /// What Check has found.
     pub checked: Report,
+    /// The texts in which Check has found no error since the page was loaded.
+    pub passed: Vec<String>,
     /// The recorder.
     pub recorder: RecorderState,
     /// The first problem of each draft that is to be handed out, once all have been tried.
