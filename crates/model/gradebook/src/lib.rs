@@ -9,72 +9,15 @@
 //!
 //! A score is the number of goals that were met without their solution having been shown. A learner with an unverified
 //! score has no total until the teacher accepts it, and until then it does not displace a verified one. Names come from
-//! untrusted files. Two that differ only in case or spaces keep a row each, because only the teacher knows who they are.
+//! untrusted files. Two that differ only in case or spaces keep a row each: only the teacher knows who they are.
 
+mod graded;
 pub mod table;
 
-use protocol::teach::{Grade, Marks, name_key};
+pub use graded::{Graded, Verification, renamed_copies};
+
+use protocol::teach::name_key;
 use std::fmt;
-
-/// A result. Those of a [`Gradebook`] have been through [`table::mark_duplicates`].
-#[derive(Clone, Copy)]
-pub struct Graded<'a> {
-    pub file: &'a str,
-    pub grade: &'a Grade,
-    pub marks: &'a Marks,
-    /// Whether the teacher lets it count even if it is unverified.
-    pub is_accepted: bool,
-}
-
-impl<'a> Graded<'a> {
-    /// Returns the learner's name, or else the file's.
-    pub fn name(self) -> &'a str {
-        match &*self.grade.learner {
-            "" => self.file,
-            name => self.marks.spelling.as_deref().unwrap_or(name),
-        }
-    }
-
-    /// Returns the number of goals that were met without their solution.
-    pub fn score(self) -> usize {
-        self.grade.goals().0 - self.marks.shown
-    }
-
-    /// Orders the results under one name. The greatest counts.
-    fn rank(self) -> impl Ord {
-        let (verification, is_started) = (self.verification(), self.marks.is_started);
-        (is_started, verification != Verification::Unverified, self.score(), verification, self.grade.done())
-    }
-
-    fn verification(self) -> Verification {
-        match self.grade.unverified {
-            None => Verification::Verified,
-            Some(_) if self.is_accepted => Verification::Accepted,
-            Some(_) => Verification::Unverified,
-        }
-    }
-}
-
-/// Whether a score can be in a total. Of equal scores, the one with the greatest value counts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Verification {
-    /// It cannot; see [`Grade::unverified`].
-    Unverified,
-    /// It is unverified, and the teacher has accepted it.
-    Accepted,
-    Verified,
-}
-
-/// Returns each pair of a renamed copy and a result under the name that it was made for, as indexes into `results`.
-/// Only an exercise with variables reveals which of the two is the copy.
-pub fn renamed_copies(results: &[Graded]) -> Vec<(usize, usize)> {
-    let pair = |(copy, Graded { marks, .. }): (usize, &Graded)| {
-        let seed =
-            Some(&marks.claimed_variant).filter(|seed| !seed.is_empty() && **seed != marks.own_variant)?;
-        Some((copy, results.iter().position(|other| other.marks.own_variant == *seed)?))
-    };
-    results.iter().enumerate().filter_map(pair).collect()
-}
 
 /// The results of a class in all exercises.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -251,8 +194,8 @@ impl Gradebook {
         self.learners.iter().filter(|learner| learner.total().is_none()).count()
     }
 
-    /// Returns the goal at which the most learners with a total stopped, as its exercise and its index there, with their
-    /// number.
+    /// Returns the goal at which the most learners with a total stopped, as its exercise and its index there,
+    /// with their number.
     pub fn most_stopped_at(&self) -> Option<(&Exercise, usize, usize)> {
         let mut most: Option<(&Exercise, usize, usize)> = None;
         for (column, exercise) in self.exercises.iter().enumerate() {
@@ -384,6 +327,7 @@ fn copying(index: usize, results: &[Graded], copies: &[(usize, usize)]) -> Optio
 mod tests {
     use super::*;
     use protocol::teach::{Claim, TryCount};
+    use protocol::teach::{Grade, Marks};
 
     /// Returns a result in which the first `met` of three goals are met.
     fn result(learner: &str, lesson: &str, met: usize) -> (table::Row, Marks) {

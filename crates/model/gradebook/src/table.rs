@@ -1,7 +1,7 @@
 //! The table of grades, with one row per result and one column per goal and question. Names and reasons come from
 //! untrusted files.
 
-use crate::Graded;
+use crate::graded::Graded;
 use protocol::teach::{Grade, name_key};
 use protocol::text::printable;
 

@@ -348,7 +348,7 @@ fn the_check_says_what_is_there_instead_of_a_goal() {
 
 #[test]
 fn a_goal_shows_its_value_as_it_was_typed() {
-    for value in ["{x}", r#"{"a": {b: 1}}"#, "a`b", r"$`\"] {
+    for value in ["{x}", r#"{"a": {b: 1}}"#, "a`b", "$`\\"] {
         let mut editor = Editor::new(false);
         editor.add_goal(0, "field", &["cm", "default", "demo", "data.color", value]);
         let engine = Player::new(&editor.text()).unwrap().engine;

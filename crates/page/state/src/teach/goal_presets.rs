@@ -116,8 +116,8 @@ impl GoalForm {
         index.map_or("", |index| self.values[index].trim())
     }
 
-    /// Returns the query for the preview's keys that a field offers, if it offers any. Namespaces and names are those of
-    /// the form's resource.
+    /// Returns the query for the preview's keys that a field offers, if it offers any. Namespaces and names are those
+    /// of the form's resource.
     pub fn query(&self, offer: Offer) -> Option<NewestKeysQuery> {
         let resource = match offer {
             Offer::Example(_) | Offer::Choices(_) => return None,
