@@ -301,8 +301,13 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   };
   // A note covers the half of the screen that the cursor is not in.
   term.onCursorMove(() => host.classList.toggle("cursor-low", term.buffer.active.cursorY >= Math.floor(term.rows / 2)));
+  // xterm.js learns a frame late that it is on screen again. If it is resized before that, its scrollbar keeps the old
+  // size, and takes the text to the top.
+  let wasHidden = false;
   const watching = new ResizeObserver(() => {
-    api.fit();
+    if (wasHidden) void track(nextFrame().then(nextFrame).then(api.fit));
+    else api.fit();
+    wasHidden = host.clientHeight < 20;
     void track(nextFrame());
   });
   watching.observe(host);
