@@ -97,6 +97,23 @@ test("the teacher leaves the script and returns, and nobody's progress changes",
   await expectStep(app, 2);
 });
 
+test("fast presses count, and the terminal, another view and Esc work on a slide of output", async ({ open }) => {
+  const app = await open({ ...HALL, path: "#lesson=tour&present", latency: 50 });
+  for (const key of [...Array(13).fill("PageDown"), "PageUp"]) await app.page.keyboard.press(key);
+  await app.settled();
+  expect(await slideIndex(app)).toBe(12);
+  await presentTo(app, "chose a leader again");
+  const index = await slideIndex(app);
+  await app.press("2");
+  await app.expectVisible(".lanes");
+  await app.press("`");
+  await app.expectText(".xterm-rows", "uid:");
+  await app.do("stop-presenting");
+  await app.press("F5");
+  expect(await slideIndex(app)).toBe(index);
+  await app.expectText(".snippets mark", "color: orange");
+});
+
 test("an example and an answer are presented from the list, also on a phone", async ({ open }) => {
   const app = await open({ ...PHONE, path: "#teach=present" });
   await app.expectAccessible();
@@ -201,7 +218,7 @@ function tallestGap(png: Buffer) {
 }
 
 test("the picture of each view is cropped", async ({ open }) => {
-  const app = await open(LAPTOP);
+  const app = await open(HALL);
   await app.run("kubectl create deployment web --image=nginx --replicas=2");
   for (const view of "overview changes bytes encryption cache raft keys storage metrics sizing".split(" ")) {
     await app.showView(view);

@@ -72,6 +72,12 @@ impl Keys {
         if self.view.frame.presenting && !command && !e.alt_key() && self.turn_slide(e) {
             return e.prevent_default();
         }
+        // A clicker's button for starting a slide show sends Esc and F5 in turn.
+        let can_resume = !self.view.frame.presenting && self.session.slides.show.is_some();
+        if can_resume && !command && !e.shift_key() && matches!(e.key().as_str(), "F5" | "PageDown") {
+            self.ui.dispatch(FrameAction::Present(true));
+            return e.prevent_default();
+        }
         // The editor prevents the default line break, but leaves the shortcut to the page.
         if e.key() == "Enter" && command && !e.is_composing() && self.view.shows_view() {
             let has_primary = transport::has_steps(&self.session, &self.view)

@@ -150,12 +150,15 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     use_effect_with((show.index, has_arrived), |_| crate::dom::reveal(".snippets :is(mark, ins)"));
     // While a press is played, the view has the screen, and the result is not given away.
     let is_playing = matches!(show.motion, Motion::Forward(1..));
-    let Slide { inputs, snippets, .. } = slide;
-    let shows = match slide.shows() {
-        Shows::Snippets if !is_playing => "shows-snippets",
-        Shows::Snippets | Shows::View => "shows-view",
-        Shows::Recap => "shows-recap",
+    // So has a view that the teacher has opened.
+    let is_aside = has_arrived && view.view_kind != slide.figure.kind;
+    let (shows, is_hidden) = match slide.shows() {
+        Shows::View => ("shows-view", is_playing),
+        _ if is_playing || is_aside => ("shows-view", true),
+        Shows::Snippets => ("shows-snippets", false),
+        Shows::Recap => ("shows-recap", true),
     };
+    let Slide { inputs, snippets, .. } = slide;
     let (columns, rows) = slide.snippet_size();
     let is_file = matches!(snippets[..], [Snippet { source: Source::File(_), .. }]);
     let is_snippeted =
@@ -177,7 +180,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
                 class={classes!("snippets", "scroll", shows)}
                 style={format!("--columns:{columns};--rows:{rows}")}
                 data-theme={(!is_file).then_some("dark")}
-                hidden={snippets.is_empty() || is_playing}
+                hidden={snippets.is_empty() || is_hidden}
                 tabindex="0"
                 role="region"
                 aria-label={t.s(msg::PRESENT_OUTPUT)}

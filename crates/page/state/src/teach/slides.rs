@@ -66,7 +66,7 @@ pub enum SlideAction {
     Forward,
     /// The back key. Off the script, it returns to the slide too.
     Back,
-    /// The cluster has reached the slide.
+    /// The cluster has reached a slide.
     Arrived,
 }
 
@@ -92,9 +92,8 @@ impl Show {
             _ if !self.is_on_script(progress) => (self.index, Motion::Jump),
             (Motion::Still, true, Some(next)) => (self.index + 1, Motion::Forward(next.duration)),
             (Motion::Forward(1..), true, _) => (self.index, Motion::Forward(0)),
-            (Motion::Still | Motion::Forward(1..), false, _) if self.index > 0 => {
-                (self.index - 1, Motion::Jump)
-            }
+            (_, true, Some(_)) => (self.index + 1, Motion::Jump),
+            (_, false, _) if self.index > 0 => (self.index - 1, Motion::Jump),
             _ => return,
         };
     }
@@ -122,6 +121,8 @@ impl Slides {
             (_, None) => {}
             (SlideAction::Forward, Some(show)) => show.press(true, progress),
             (SlideAction::Back, Some(show)) => show.press(false, progress),
+            // After fast presses, it first arrives at the slides that they have passed.
+            (SlideAction::Arrived, Some(show)) if progress.event != show.slide().position.event => {}
             (SlideAction::Arrived, Some(show)) => show.motion = Motion::Still,
         }
     }
@@ -158,15 +159,20 @@ mod tests {
     }
 
     #[test]
-    fn fast_presses_neither_skip_nor_queue() {
+    fn each_of_several_fast_presses_counts() {
         assert_eq!(after(0, 0, [Forward, Forward, Back, Arrived]), (2, Motion::Still));
-        assert_eq!(after(0, 0, [Back, Back, Forward, Arrived, Back]), (0, Motion::Still));
-        assert_eq!(after(0, 0, [Forward, Arrived, Forward, Arrived, Forward]), (3, Motion::Still));
+        assert_eq!(after(0, 0, [Back, Back, Forward, Forward]), (2, Motion::Jump));
+        assert_eq!(after(0, 0, [Forward, Forward, Forward, Arrived]), (3, Motion::Still));
+    }
+
+    #[test]
+    fn only_the_arrival_at_the_slide_on_screen_ends_the_motion() {
+        assert_eq!(after(0, 7, [Forward, Arrived]), (1, Motion::Jump));
     }
 
     #[test]
     fn a_press_that_is_being_played_can_be_completed_or_undone() {
-        assert_eq!(after(3000, 0, [Forward, Forward, Forward]), (2, Motion::Forward(0)));
+        assert_eq!(after(3000, 0, [Forward, Forward]), (2, Motion::Forward(0)));
         assert_eq!(after(3000, 0, [Forward, Back]), (1, Motion::Jump));
     }
 
