@@ -199,7 +199,11 @@ steps:
       en: Is your color still there? Ask for it.
       ko: 색이 아직 남아 있을까요? 직접 조회해 보세요.
       ja: 色はまだ残っているでしょうか。取得して確かめてください。
-    caption: {en: "Is the color still there?", ko: "색상은 남아 있을까요?", ja: 色は残っているでしょうか。}
+    caption:
+      en: There is a new leader. Does kubectl still get the color?
+      ko: 새 리더가 뽑혔습니다. kubectl은 여전히 색상을 읽을 수 있을까요?
+      ja: 新しいリーダーが決まりました。kubectlは、まだ色を取得できるでしょうか。
+    figure: {view: overview, tab: copies, key: /registry/configmaps/default/shop, field: data.color}
     cel: new_requests.exists(r, r.resource == "configmaps" && r.code == 200) && last_command.exists(c, c.output.contains("color"))
   keep: [*kept]
   advice:
@@ -254,9 +258,9 @@ steps:
       ko: 디플로이먼트를 생성하세요.
       ja: Deploymentを作成してください。
     caption:
-      en: Each mark is a write.
-      ko: 표시 하나가 쓰기 하나입니다.
-      ja: 印の1つ1つが書き込みです。
+      en: Each filled mark is a write.
+      ko: 색이 채워진 표시 하나가 쓰기 하나입니다.
+      ja: 塗りつぶされた印の1つ1つが書き込みです。
     figure: {view: changes}
     cel: objects("deployments.apps", "default").exists(d, has(d.status.availableReplicas))
   advice: [*majority]

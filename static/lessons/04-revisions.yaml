@@ -182,11 +182,12 @@ steps:
       en: Look for `order-2` in the picture. At which revision can you read it?
       ko: 그림에서 `order-2` 주문을 찾아보세요. 몇 번 리비전에서 읽을 수 있나요?
       ja: 図の中で`order-2`を探してください。どのリビジョンなら読めますか。
+    reveals: true
     figure: {view: overview, tab: history, key: /registry/configmaps/default/, field: data, revision: was.gone}
     caption:
-      en: At which revision can `order-2` be read?
-      ko: "`order-2` 주문은 어느 리비전에서 읽을 수 있을까요?"
-      ja: "`order-2`は、どのリビジョンで読めるでしょうか。"
+      en: At which revision did `order-2` exist?
+      ko: "`order-2`는 어느 리비전에 있었을까요?"
+      ja: "`order-2`は、どのリビジョンに存在したでしょうか。"
     hints:
     - {en: Go back to just before its deletion., ko: 삭제 직전으로 돌아가세요., ja: 削除の直前に戻ってください。}
     wrong:

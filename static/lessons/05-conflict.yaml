@@ -95,6 +95,7 @@ steps:
     en: In `bob.yaml`, Bob changed only the size.
     ko: Bob은 `bob.yaml` 파일에서 크기만 바꿨습니다.
     ja: Bobが`bob.yaml`で変えたのは、サイズだけです。
+  figure: {open: ~/bob.yaml, line: 4}
   stage: *copy
   predict:
     question:

@@ -35,9 +35,9 @@ steps:
       ko: "`web` 디플로이먼트를 생성하세요. 둘러보기에서 쓴 명령은 `kubectl create deployment NAME --image=nginx`입니다."
       ja: "`web`という名前のDeploymentを作成してください。ツアーで使ったコマンドは、`kubectl create deployment NAME --image=nginx`です。"
     caption:
-      en: Each row is an object, and each mark a write.
-      ko: 행 하나는 오브젝트, 표시 하나는 쓰기입니다.
-      ja: 各行はオブジェクト、各印は書き込みを表します。
+      en: Each row is an object, and each filled mark a write.
+      ko: 행 하나는 오브젝트, 색이 채워진 표시 하나는 쓰기입니다.
+      ja: 各行はオブジェクト、塗りつぶされた印は書き込みを表します。
     figure: &writes {view: changes}
     hints:
     - en: Run `kubectl create deployment web --image=nginx`.

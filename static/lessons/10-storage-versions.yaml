@@ -206,6 +206,10 @@ steps:
       en: Delete the four lines of `v1alpha1`, and press Apply
       ko: "`v1alpha1` 버전의 네 줄을 지우고 ‘적용’을 누르세요"
       ja: "`v1alpha1`の4行を削除して、「適用」を押してください"
+    caption:
+      en: We delete `v1alpha1`, but the API server refuses the file.
+      ko: "`v1alpha1`을 지우지만, API 서버는 파일을 거부합니다."
+      ja: "`v1alpha1`を削除しますが、APIサーバーはファイルを拒否します。"
     hints:
     - {en: They are lines 10 to 13., ko: 10번째 줄부터 13번째 줄까지입니다., ja: 10〜13行目です。}
     solution: &remove ["sed -i '/name: v1alpha1/,/schema/d' toys.yaml", kubectl apply -f toys.yaml]

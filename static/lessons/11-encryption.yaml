@@ -135,6 +135,7 @@ steps:
       en: Create a second Secret, `mail`
       ko: 두 번째 시크릿 `mail`을 생성하세요
       ja: 2つ目のSecret `mail`を作成してください
+    reveals: true
     caption:
       en: We create a second Secret, `mail`.
       ko: 두 번째 시크릿 `mail`을 생성합니다.
@@ -149,9 +150,9 @@ steps:
       ko: 이 시크릿도 etcdctl로 읽고 토큰을 찾아보세요
       ja: これもetcdctlで読み込み、トークンを探してください
     caption:
-      en: etcdctl finds no token in it.
-      ko: etcdctl로 읽어도 토큰이 보이지 않습니다.
-      ja: etcdctlで読んでも、トークンは見つかりません。
+      en: etcdctl shows that name, and no token.
+      ko: etcdctl로 읽으면 그 이름만 보이고 토큰은 보이지 않습니다.
+      ja: etcdctlで読むと、その名前は見えますが、トークンは見えません。
     hints:
     - en: "`etcdctl get /registry/secrets/default/mail`"
       ko: "`etcdctl get /registry/secrets/default/mail`"

@@ -61,9 +61,9 @@ steps:
   - run: head -c 32 /dev/urandom | base64
     text: {en: Generate 32 random bytes, ko: 무작위 32바이트를 생성하세요, ja: ランダムな32バイトを生成してください}
     caption:
-      en: A new key is 32 random bytes.
-      ko: 새 암호화 키는 임의의 32바이트입니다.
-      ja: 新しい暗号鍵は、ランダムな32バイトです。
+      en: A key is 32 random bytes, such as these.
+      ko: 암호화 키는 이와 같은 임의의 32바이트입니다.
+      ja: 暗号鍵は、このようなランダムな32バイトです。
     cel: new_commands.exists(c, c.line.contains("rand") && c.status == 0 && c.output.matches("^[A-Za-z0-9+/]+=")) || <<writer>>.key_name != "key1"
   - goal: <<writer>>.provider != "" && <<writer>>.key_name != "key1" && !(<<writer>>.key_name in <<stale>>) && apiservers[0].ready
     text:
@@ -195,9 +195,9 @@ steps:
   - run: etcdctl get /registry/secrets/default/payment --rev={was.first} | head -c 56
     text: {en: Read an old revision, ko: 이전 리비전을 읽으세요, ja: 古いリビジョンを読んでください}
     caption:
-      en: This is an old revision of `payment`.
-      ko: "`payment` 시크릿의 이전 리비전입니다."
-      ja: これは、`payment`の古いリビジョンです。
+      en: Below, etcdctl reads an old revision of `payment`.
+      ko: 아래에서 etcdctl이 `payment` 시크릿의 이전 리비전을 읽습니다.
+      ja: 下では、etcdctlが`payment`の古いリビジョンを読み込みます。
     cel: new_etcd_requests.exists(r, r.revision > 0 && "/registry/secrets/default/payment" in r.keys)
   keep:
   - *readable

@@ -122,9 +122,9 @@ steps:
     ko: 그림은 워치 캐시입니다. *reflector*가 etcd에서 쓰기를 하나씩 받고, *링 버퍼*가 최근 것을 보관합니다. 워치하는 클라이언트는 각 쓰기를 *워치 이벤트*로 받습니다.
     ja: 図はWatchキャッシュです。*reflector*がetcdから書き込みを受け取り、*リングバッファー*が最近のものを保持します。Watchしているクライアントには、それぞれが*Watchイベント*として届きます。
   caption:
-    en: The watch cache keeps recent writes in a *ring buffer*.
-    ko: 워치 캐시는 최근 쓰기를 *링 버퍼*에 보관합니다.
-    ja: Watchキャッシュは、最近の書き込みを*リングバッファー*に保持します。
+    en: The watch cache keeps the recent writes of all namespaces in a *ring buffer*.
+    ko: 워치 캐시는 모든 네임스페이스의 최근 쓰기를 *링 버퍼*에 보관합니다.
+    ja: Watchキャッシュは、全名前空間の最近の書き込みを*リングバッファー*に保持します。
   stage: &ring {view: cache, cache: configmaps, tab: ring}
   predict:
     question:
@@ -147,7 +147,6 @@ steps:
       en: Your list was at revision {was.listed}. Watch from there, with `sh watch.sh configmaps REVISION`
       ko: 목록의 리비전은 {was.listed}입니다. `sh watch.sh configmaps REVISION` 명령으로 거기서부터 워치하세요
       ja: リストのリビジョンは{was.listed}でした。`sh watch.sh configmaps REVISION`で、そこからWatchしてください
-    reveals: true
     hints:
     - {en: &watch-sh-3 "`sh watch.sh configmaps {was.listed}`", ko: *watch-sh-3, ja: *watch-sh-3}
     solution: &watch [sh watch.sh configmaps 214]
@@ -248,7 +247,7 @@ steps:
     taps: [{text: {en: List and watch, ko: 목록 조회와 워치, ja: リストとWatch}, moves: *relist}]
   evidence: {output: List at revision}
   after:
-    en: Nothing has changed since the new list, so the watch prints nothing. In a controller, an *informer* does all this.
+    en: Nothing has changed since this new list, so the watch from it prints nothing. In a controller, an *informer* does all this.
     ko: 새 목록 이후에 바뀐 것이 없으므로 워치는 아무것도 출력하지 않습니다. 컨트롤러에서는 *informer*가 이 모든 일을 합니다.
     ja: 新しいリストより後の変更はないため、Watchは何も表示しません。コントローラーでは、*informer*がこれをすべて行います。
 refused:

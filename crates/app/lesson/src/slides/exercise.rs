@@ -289,7 +289,7 @@ impl Teacher {
             self.writer.player.engine.skip();
         }
         self.writer.next.is_narrated = action.caption.is_some();
-        figure.iter().for_each(|view| self.writer.open(view));
+        figure.iter().for_each(|view| self.writer.open_result(view));
         self.writer.push();
     }
 
@@ -366,7 +366,7 @@ impl Teacher {
         captions.extend([why, shown.after].into_iter().filter(|text| !text.is_empty()).map(paragraph));
         let is_covered = writer.next.shows() == Shows::Snippets;
         let has_more_to_show = step.evidence.is_some() || is_covered && step.view.is_some();
-        if captions.is_empty() && has_more_to_show && !self.is_revealed {
+        if captions.is_empty() && has_more_to_show {
             captions.push(writer.next.caption.clone());
             writer.uncover();
         }

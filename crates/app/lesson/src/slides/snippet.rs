@@ -13,6 +13,8 @@ const CONTEXT: usize = 5;
 const USUAL_COLUMNS: usize = 80;
 /// How many characters before a mark are kept in a line that is cut.
 const LEAD_IN: usize = 24;
+/// The most columns and rows of an error message.
+const MESSAGE: (usize, usize) = (90, 3);
 const ELLIPSIS: &str = "…";
 
 type Lines = Vec<(Emphasis, String)>;
@@ -75,22 +77,42 @@ fn has(line: &str, text: &str) -> bool {
     words.any(|word| word.trim_end_matches('.') == text)
 }
 
-/// Returns a text in which the last line that contains `mark` is marked.
+/// Returns a text in which the last line that contains `mark` is marked, with those just before it that do too.
 fn marked(text: &str, mark: Option<&str>) -> Lines {
     let mut lines: Lines = text.trim_end().lines().map(|line| (Emphasis::None, printed(line))).collect();
-    if let Some(mark) = mark
-        && let Some(line) = lines.iter_mut().rfind(|(_, line)| has(line, mark))
-    {
-        *line = (Emphasis::Marked, up_to_mark(&line.1, mark));
+    if let Some(mark) = mark {
+        let last = lines.iter_mut().rev().skip_while(|(_, line)| !has(line, mark));
+        for line in last.take_while(|(_, line)| has(line, mark)) {
+            *line = (Emphasis::Marked, up_to_mark(&line.1, mark));
+        }
     }
     lines
 }
 
-/// Returns a command with its output. The last line that contains `mark` is marked.
+/// Divides an error message into rows, at its spaces. Its reason often comes last, where it would be cut off.
+fn message(text: &str) -> Vec<String> {
+    let mut rows = Vec::<String>::new();
+    for word in text.split(' ') {
+        let is_full = rows.len() == MESSAGE.1;
+        match rows.last_mut() {
+            Some(row) if is_full || row.chars().count() + word.chars().count() < MESSAGE.0 => {
+                *row += &format!(" {word}")
+            }
+            _ => rows.push(word.to_owned()),
+        }
+    }
+    rows.iter().map(|row| cut(row, MESSAGE.0)).collect()
+}
+
+/// Returns a command with its output, in which `mark` is [`marked`].
 pub fn output(command: &CommandRecord, mark: Option<&str>) -> Snippet {
     let source = if command.status.is_some() { Source::Command } else { Source::Running };
-    let lines = marked(&String::from_utf8_lossy(&command.output), mark);
-    excerpt(source(command.line.clone()), lines, command.status.is_some_and(|status| status != 0))
+    let mut lines = marked(&String::from_utf8_lossy(&command.output), mark);
+    let has_failed = command.status.is_some_and(|status| status != 0);
+    if let Some((emphasis, text)) = lines.pop_if(|(_, text)| has_failed && text.chars().count() > COLUMNS) {
+        lines.extend(message(&text).into_iter().map(|row| (emphasis, row)));
+    }
+    excerpt(source(command.line.clone()), lines, has_failed)
 }
 
 /// Returns a file. The last line that contains `mark` is marked, and so is that with the `number`, counted from 1.
@@ -126,6 +148,19 @@ mod tests {
         let text = format!("{}needle{}", "a".repeat(200), "b".repeat(200));
         let shown = format!("…{}needle{}…", "a".repeat(24), "b".repeat(80));
         assert_eq!(file("a", &text, Some("needle"), None).lines, [(Emphasis::Marked, shown)]);
+    }
+
+    #[test]
+    fn an_error_message_has_up_to_three_rows() {
+        let widths = message(&["123456789"; 40].join(" ")).into_iter().map(|row| row.chars().count());
+        assert_eq!(widths.collect::<Vec<_>>(), [89, 89, 90]);
+    }
+
+    #[test]
+    fn neighbouring_lines_share_the_mark() {
+        let lines = marked("a Pending\nb Running\nc Pending\nd Pending\ne Running", Some("Pending"));
+        let is_marked: Vec<_> = lines.iter().map(|(emphasis, _)| *emphasis == Emphasis::Marked).collect();
+        assert_eq!(is_marked, [false, false, true, true, false]);
     }
 
     #[test]

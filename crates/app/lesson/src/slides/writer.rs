@@ -94,6 +94,17 @@ impl Writer {
         self.figures.open(view);
     }
 
+    /// Makes the next slide show the result of its press in a view. Of an output that would cover that, only the
+    /// command stays.
+    pub fn open_result(&mut self, view: &ViewSelection) {
+        if self.next.shows() == Shows::Snippets {
+            for snippet in &mut self.next.snippets {
+                (snippet.lines, snippet.folded) = (Vec::new(), (0, 0));
+            }
+        }
+        self.open(view);
+    }
+
     /// Makes the next slide show the file that a view opens in the editor.
     pub fn open_file(&mut self, view: &ViewSelection) {
         if let Some(text) = self.file(&view.open) {
