@@ -104,6 +104,8 @@ test("fast presses count, and the terminal, another view and Esc work on a slide
   expect(await slideIndex(app)).toBe(12);
   await presentTo(app, "chose a leader again");
   const index = await slideIndex(app);
+  await app.press("1");
+  await app.expectVisible(".picture");
   await app.press("2");
   await app.expectVisible(".lanes");
   await app.press("`");

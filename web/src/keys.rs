@@ -217,7 +217,7 @@ impl Keys {
             "End" => ui.dispatch(SteppingIntent::Last),
             _ if let Some(at) = VIEW_KEYS.iter().position(|digit| *digit == key) => {
                 let Some(view_kind) = ViewKind::ALL.get(at) else { return false };
-                ui.dispatch(ViewAction::Show(*view_kind));
+                ui.dispatch(ViewAction::Open(*view_kind));
             }
             "`" => self.terminal(None),
             "[" | "]" => self.group(key == "]"),

@@ -151,7 +151,7 @@ pub fn slide_panels(Props { ui, show, view }: &Props) -> Html {
     // While a press is played, the view has the screen, and the result is not given away.
     let is_playing = matches!(show.motion, Motion::Forward(1..));
     // So has a view that the teacher has opened.
-    let is_aside = has_arrived && view.view_kind != slide.figure.kind;
+    let is_aside = has_arrived && view.cluster.has_opened_view;
     let (shows, is_hidden) = match slide.shows() {
         Shows::View => ("shows-view", is_playing),
         _ if is_playing || is_aside => ("shows-view", true),

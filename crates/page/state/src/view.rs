@@ -145,6 +145,8 @@ pub struct ClusterView {
     pub breakpoints: Vec<Breakpoint>,
     /// The user's latest selection, since a lesson last selected something.
     pub picked: Option<Ptr<Pick>>,
+    /// Whether the user has opened a view, since a slide last did.
+    pub has_opened_view: bool,
     /// Whether the exercise editor is recording a demonstration, for which the page looks as without a lesson.
     pub records_steps: bool,
     /// Whether it is recording anything, for which the author needs every tool.
@@ -174,6 +176,7 @@ impl Default for ClusterView {
             records_steps: false,
             is_recording: false,
             step_showings: 0,
+            has_opened_view: false,
         }
     }
 }
@@ -399,7 +402,7 @@ impl View {
                 }
             }
             ViewAction::Open(kind) => {
-                v.teach = None;
+                (v.teach, v.cluster.has_opened_view) = (None, true);
                 return Rc::new(v).reduce(ViewAction::Show(kind));
             }
             ViewAction::Teach(tab) => {

@@ -109,14 +109,14 @@ fn a_presentation_seeks_each_slide_and_returns_to_where_it_was_started() {
     assert_eq!(page.tell(slides(purpose)), [Effect::Post(Request::Present { log: Default::default() })]);
     assert_eq!(page.start(ClusterKind::Presentation), [seek(10)]);
     arrive(&mut page, 10);
-    // The second click of a double click comes before the cluster has arrived.
-    assert_eq!([page.tell(SlideIntent::Forward), page.tell(SlideIntent::Forward)], [vec![seek(20)], vec![]]);
-    arrive(&mut page, 20);
-    assert_eq!(
-        page.session.slides.show.as_ref().map(|show| (show.index, show.motion)),
-        Some((1, Motion::Still))
-    );
-    assert_eq!(page.tell(SlideIntent::Back), [seek(10)]);
+    // A second press comes before the cluster has arrived.
+    assert_eq!([page.tell(SlideIntent::Forward), page.tell(SlideIntent::Forward)], [[seek(20)], [seek(30)]]);
+    let arrivals = [20, 30].map(|event| {
+        arrive(&mut page, event);
+        page.session.slides.show.as_ref().map(|show| (show.index, show.motion))
+    });
+    assert_eq!(arrivals, [Some((2, Motion::Jump)), Some((2, Motion::Still))]);
+    assert_eq!(page.tell(SlideIntent::Back), [seek(20)]);
     assert_eq!(page.tell(SlideIntent::End), [FOCUS, Effect::Post(Request::LeaveGuest), GO]);
     assert_eq!((page.view.frame.presenting, page.view.teach), (false, Some(TeachTab::Present)));
 }
