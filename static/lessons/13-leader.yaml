@@ -184,7 +184,7 @@ steps:
     typed: true
     fails: true
     text:
-      en: Place the order, and wait. Meanwhile, the status in the top bar lists “What works now”.
+      en: Place the order, and wait. Meanwhile, the status in the top bar opens “What works now”.
       ko: 주문을 넣고 기다리세요. 그동안 상단 바의 상태를 누르면 ‘지금 동작하는 기능’이 나옵니다.
       ja: 注文を作成し、結果が出るまで待ってください。その間に上部バーの状態を押すと、「現在使える機能」を確認できます。
     caption:

@@ -91,9 +91,9 @@ steps:
   evidence: {output: also running}
 - title: {en: Can you add a Pod?, ko: 파드를 추가할 수 있을까요?, ja: Podを追加できるか}
   text:
-    en: A sale begins, and the node has room. To wait less than a minute for kubectl, add `--request-timeout=5s`. The status in the top bar lists “What works now”.
-    ko: 할인 행사가 시작되었고, 노드에는 여유가 있습니다. kubectl을 1분이나 기다리지 않으려면 `--request-timeout=5s` 플래그를 붙이세요. 상단 바의 상태를 누르면 ‘지금 동작하는 기능’이 나옵니다.
-    ja: セールが始まりました。ノードには空きがあります。kubectlで1分も待たないよう、`--request-timeout=5s`を付けてください。上部バーの状態を押すと、「現在使える機能」を確認できます。
+    en: A sale begins, and the node has room. To wait less than a minute for kubectl, add `--request-timeout=5s`.
+    ko: 할인 행사가 시작되었고, 노드에는 여유가 있습니다. kubectl을 1분이나 기다리지 않으려면 `--request-timeout=5s` 플래그를 붙이세요.
+    ja: セールが始まりました。ノードには空きがあります。kubectlで1分も待たないよう、`--request-timeout=5s`を付けてください。
   caption:
     en: A sale begins, and the node has room. We ask for a fourth Pod.
     ko: 할인 행사가 시작되었고, 노드에는 여유가 있습니다. 네 번째 파드를 요청합니다.
@@ -114,7 +114,10 @@ steps:
       ja: APIサーバー自身は何も保存できず、どの変更にも書き込みが必要です。
   actions:
   - goal: new_requests.exists(r, r.resource.matches("^(pods|deployments)") && r.code >= 500 && !r.command.contains(" get "))
-    text: {en: Try to scale the Deployment `web` to 4, ko: "`web` 디플로이먼트를 4개로 늘려 보세요", ja: Deployment `web`を4個に増やしてみてください}
+    text:
+      en: Try to scale the Deployment `web` to 4. The status in the top bar opens “What works now”.
+      ko: "`web` 디플로이먼트를 4개로 늘려 보세요. 상단 바의 상태를 누르면 ‘지금 동작하는 기능’이 나옵니다."
+      ja: Deployment `web`を4個に増やしてみてください。上部バーの状態を押すと、「現在使える機能」を確認できます。
     hints:
     - en: "`kubectl scale deployment web --replicas=4 --request-timeout=5s`"
       ko: "`kubectl scale deployment web --replicas=4 --request-timeout=5s`"
