@@ -74,7 +74,7 @@ pub struct Score {
     pub verification: Verification,
     /// The number of questions and values that were answered, correctly or not.
     pub answers: usize,
-    /// The sum of their [`Marks::tries`].
+    /// The sum of their [tries](protocol::teach::Marks::tries).
     pub tries: usize,
     /// The index of the first goal that is not met.
     pub stopped_at: Option<usize>,
@@ -104,7 +104,8 @@ pub enum Note {
     NoName,
     /// A result was rejected.
     NotGraded,
-    /// A result is for this one of several versions of its exercise, given as its title and [`Grade::version`].
+    /// A result is for this one of several versions of its exercise, given as its title and
+    /// [version](protocol::teach::Grade::version).
     Version(String, String),
 }
 

@@ -104,7 +104,7 @@ fn message(text: &str) -> Vec<String> {
     rows.iter().map(|row| cut(row, MESSAGE.0)).collect()
 }
 
-/// Returns a command with its output, in which `mark` is [`marked`].
+/// Returns a command with its output, in which `mark` is marked.
 pub fn output(command: &CommandRecord, mark: Option<&str>) -> Snippet {
     let source = if command.status.is_some() { Source::Command } else { Source::Running };
     let mut lines = marked(&String::from_utf8_lossy(&command.output), mark);
