@@ -428,7 +428,8 @@ test("slides", async ({ open }) => {
     await app.page.mouse.move(0, HALL.height / 2);
     await presentToEnd(app, async () => {
       words.push(await wordCount(app));
-      shares.push(100 * (await figureShare(app)));
+      // A recap has no figure.
+      if (!(await app.has(".points"))) shares.push(100 * (await figureShare(app)));
     });
     await app.page.close();
   }

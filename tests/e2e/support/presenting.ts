@@ -55,7 +55,7 @@ export const wordCount = (app: App) =>
 
 /** Returns the share of the screen in the rectangle around a slide's figure, headline and command. */
 export const figureShare = (app: App) =>
-  app.locator(".picture, .view-top, .view-figure, .detail-panel > * > *, .snippets, .points").evaluateAll((all) => {
+  app.locator(".picture, .view-top, .view-figure, .detail-panel > * > *, .snippets").evaluateAll((all) => {
     const seen = all.filter((part) => part.checkVisibility({ visibilityProperty: true }));
     const boxes = seen.map((part) => part.getBoundingClientRect()).filter((box) => box.width > 0);
     const extent = (from: "left" | "top", to: "right" | "bottom") =>
