@@ -145,7 +145,7 @@ impl Tally {
         let key_id = encryption::layout(&kv.value, None).key_id.unwrap_or_default();
         let lacks_key_id = prefix.starts_with("k8s:enc:kms:v2:") && key_id.is_empty();
         let is_configured = prefix.is_empty() || !self.has_known_name || self.configured.contains(&prefix);
-        let used = self.uses.entry((prefix, key_id)).or_default();
+        let used = self.uses.entry((prefix.clone(), key_id)).or_default();
         used.ambiguous += u64::from(is_ambiguous);
         if !row.current {
             used.old += 1;
@@ -162,14 +162,14 @@ impl Tally {
                 if is_configured {
                     return None;
                 }
-                ValueError::OtherResource
+                ValueError::OtherResource { prefix }
             }
             Some(Err(error)) => {
                 self.unknown += 1;
                 error
             }
         };
-        let has_failed = matches!(error, ValueError::Invalid(_) | ValueError::OtherResource);
+        let has_failed = !matches!(error, ValueError::NoConfiguration(_) | ValueError::Kms(_));
         // A ciphertext whose prefix is damaged looks like plaintext that is no object.
         let has_no_key = has_failed && decrypter.check_key(&kv).is_err();
         self.unaccounted += u64::from(is_ambiguous || has_no_key || lacks_key_id);

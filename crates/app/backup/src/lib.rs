@@ -3,7 +3,7 @@
 //! ```text
 //!   Source ─▶ Backup ── a revision ───▶ State ─┬─▶ entries ─▶ export     YAML that a real cluster accepts
 //!                                              ├─▶ compare               with another State
-//!                                              ├─▶ census                keys and versions in use
+//!                                              ├─▶ census ─▶ verify      keys and versions in use; the verdict
 //!                                              └─▶ ClusterCopy ─▶ World  for kubectl
 //! ```
 //!
@@ -20,6 +20,7 @@ mod file;
 mod past;
 mod startup;
 mod state;
+mod verify;
 
 pub use census::census;
 pub use compare::{Secrets, compare};
@@ -28,3 +29,4 @@ pub use export::{Form, Manifest, Objects, export, old_object};
 pub use file::{Backup, OpenError, Source};
 pub use startup::Settings;
 pub use state::{Entry, Selection, State};
+pub use verify::verify;

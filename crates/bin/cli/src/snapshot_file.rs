@@ -50,7 +50,7 @@ impl SnapshotFile {
             OpenError::Read(_) => Failure::Input(format!("{name}: {e}")),
             OpenError::Invalid(_) => Failure::Data(format!("{name}: {e}")),
         })?;
-        if let [first, others @ ..] = &backup.snapshot.freelist_errors[..] {
+        if let [first, others @ ..] = &backup.snapshot.flaws.freelist[..] {
             let more = if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
             report(&format!("{name}: warning: the freelist fails etcdutl's integrity check: {first}{more}"));
         }

@@ -76,8 +76,9 @@ pub fn error(t: T, error: &ValueError) -> String {
     match error {
         ValueError::NoConfiguration(_) => t.s(msg::BACKUP_ERROR_CONFIG).into(),
         ValueError::Kms(_) => t.s(msg::BACKUP_ERROR_KMS).into(),
+        ValueError::MissingKey { .. } | ValueError::NotModelled(_) => error.to_string(),
         ValueError::Foreign => t.s(msg::BACKUP_ERROR_FOREIGN).into(),
-        ValueError::OtherResource => t.s(msg::BACKUP_ERROR_OTHER_RESOURCE).into(),
+        ValueError::OtherResource { .. } => t.s(msg::BACKUP_ERROR_OTHER_RESOURCE).into(),
         ValueError::Invalid(message) => message.clone(),
     }
 }

@@ -40,6 +40,7 @@ pub mod read;
 pub mod sizing;
 pub mod terms;
 mod tone;
+pub mod verification;
 pub mod versions;
 
 pub use key::key_text;

@@ -50,10 +50,14 @@ pub enum ValueError {
     NoConfiguration(String),
     /// The value has this prefix of a KMS provider.
     Kms(String),
+    /// The configuration has no key for the value's prefix. `message` is the transformer's.
+    MissingKey { prefix: String, message: String },
+    /// The value may be intact, but has a kind or an encoding that the modelled release lacks, or is too large.
+    NotModelled(String),
     /// The key has a selected namespace as a path segment, but not where Kubernetes would put it.
     Foreign,
-    /// The value decrypts only with a key that the configuration has for another resource.
-    OtherResource,
+    /// The value has this prefix, and decrypts only with a key that the configuration has for another resource.
+    OtherResource { prefix: String },
     /// The transformer's or the decoder's message.
     Invalid(String),
 }
@@ -69,10 +73,12 @@ impl fmt::Display for ValueError {
                 f,
                 "the value is encrypted ({prefix}) with a key that only the cluster's KMS plugin can decrypt"
             ),
+            ValueError::MissingKey { prefix, message } => write!(f, "{message} ({prefix})"),
+            ValueError::NotModelled(message) => f.write_str(message),
             ValueError::Foreign => f.write_str(
                 "it seems to belong to the namespace, but is not stored where Kubernetes keeps its objects",
             ),
-            ValueError::OtherResource => f.write_str(
+            ValueError::OtherResource { .. } => f.write_str(
                 "the configuration has its key only for another resource, so kube-apiserver cannot read it",
             ),
             ValueError::Invalid(message) => f.write_str(message),
@@ -291,6 +297,13 @@ pub struct KeyUse {
     /// The number of live values and old revisions whose key may have another name than that in `prefix`.
     pub ambiguous: u64,
     pub verdict: KeyVerdict,
+}
+
+impl KeyUse {
+    /// Reports whether the key is one that only a KMS plugin can decrypt.
+    pub fn is_kms(&self) -> bool {
+        self.prefix.starts_with("k8s:enc:kms:")
+    }
 }
 
 /// Whether a key can be removed, or for plaintext, what removes it from the file.

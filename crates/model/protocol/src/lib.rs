@@ -28,6 +28,7 @@ pub mod snapshot;
 pub mod socket;
 pub mod teach;
 pub mod text;
+pub mod verification;
 pub mod view;
 mod view_kind;
 pub mod worker;

@@ -106,6 +106,7 @@ impl ContentsBuilder {
 
     fn add_revision(&mut self, key: &[u8], value: &Bytes) {
         let Some(at) = BucketKey::from_bytes(key) else {
+            self.index.unplaced += 1;
             return self.undecodable.add(key, b"", "the row's key is not a revision".to_owned());
         };
         let kv = KeyValue::decode(value.clone());

@@ -62,6 +62,8 @@ pub(super) struct IndexBuilder {
     rows: Vec<IndexedRow>,
     keys: IndexSet<Box<[u8]>>,
     prefixes: IndexSet<String>,
+    /// The number of rows whose key in the bucket is not a revision.
+    pub(super) unplaced: u64,
 }
 
 impl IndexBuilder {
@@ -121,7 +123,14 @@ impl IndexBuilder {
             row.current = next[key] == starts[key + 1] && !row.is_tombstone();
         }
         let keys = keys.into_iter().map(|(key, _)| key).collect();
-        Index { rows, keys, starts, by_key, prefixes: self.prefixes.into_iter().collect() }
+        Index {
+            rows,
+            keys,
+            starts,
+            by_key,
+            prefixes: self.prefixes.into_iter().collect(),
+            unplaced: self.unplaced,
+        }
     }
 }
 
@@ -136,6 +145,8 @@ pub struct Index {
     by_key: Vec<u32>,
     /// The distinct results of [`value_prefix`].
     prefixes: Vec<String>,
+    /// The number of rows that are not in `rows`, because their revisions are damaged.
+    unplaced: u64,
 }
 
 impl Index {
@@ -147,7 +158,7 @@ impl Index {
     /// Counts the rows that are so damaged that their keys are unknown.
     pub fn damaged_rows(&self) -> u64 {
         // The marker of a restore with `--bump-revision` is empty.
-        self.rows.iter().filter(|row| row.size > 0 && row.key == NO_KEY).count() as u64
+        self.unplaced + self.rows.iter().filter(|row| row.size > 0 && row.key == NO_KEY).count() as u64
     }
 
     /// Finds a row by its key in the `key` bucket.

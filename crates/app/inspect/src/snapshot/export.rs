@@ -62,7 +62,13 @@ impl Decrypter {
             _ if !kv.value.starts_with(ENCRYPTED_PREFIX) => Ok(kv.value.clone()),
             _ if kv.value.starts_with(KMS_PREFIX) => Err(ValueError::Kms(self.prefix_text(kv))),
             None => Err(ValueError::NoConfiguration(self.prefix_text(kv))),
-            Some(map) => decode::decrypt(map, &kv.key, &kv.value).map_err(ValueError::Invalid),
+            Some(map) => decode::decrypt(map, &kv.key, &kv.value).map_err(|message| {
+                let is_own = |known: &String| !known.is_empty() && kv.value.starts_with(known.as_bytes());
+                match decode::transformer(map, &kv.key, &kv.value).prefixes().iter().any(is_own) {
+                    true => ValueError::Invalid(message),
+                    false => ValueError::MissingKey { prefix: self.prefix_text(kv), message },
+                }
+            }),
         }
     }
 

@@ -4,11 +4,13 @@
 //! range of every row. The caller reads a range when it needs the value.
 
 mod export;
+mod format;
 mod scan;
 mod unused;
 
 pub use bolt::read::{HEAD_SIZE, has_meta_page};
 pub use export::Decrypter;
+pub use format::OtherFormat;
 pub use scan::{OpenError, Scan};
 
 use crate::database::{History, IndexedRow, Model};
@@ -29,8 +31,8 @@ pub struct Snapshot {
     pub model: Model<u32>,
     /// The result of [`Model::summary`], with what the search of the unused space has found.
     pub summary: Database,
-    /// Why `etcdutl snapshot status` rejects the file, although it can be read.
-    pub freelist_errors: Vec<bolt::read::FreelistError>,
+    /// What is wrong with its pages, although they can be read. Zeroed pages are not listed if the checksum is valid.
+    pub flaws: bolt::read::Flaws,
 }
 
 /// Why a key has no value at a revision.

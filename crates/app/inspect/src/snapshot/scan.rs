@@ -1,7 +1,7 @@
 //! Reads a file once for its pages, and once more for its unused space and its SHA-256.
 
-use super::Snapshot;
 use super::unused::{CONTEXT, Search};
+use super::{OtherFormat, Snapshot};
 use crate::database::{ContentsBuilder, Model, REVISION_SIZE};
 use bolt::read::{self, Reader};
 use bytes::Bytes;
@@ -21,15 +21,11 @@ const SLICE: u64 = 4 << 20;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OpenError {
     /// The file is not a bbolt database.
-    #[error(
-        "invalid database: neither page 0 nor page 1 is a bbolt meta page (extract any archive other than gzip or zip first)"
-    )]
+    #[error("invalid database: neither page 0 nor page 1 is a bbolt meta page")]
     NotBolt,
-    /// The file is a segment of a write-ahead log.
-    #[error(
-        "this is a segment of etcd's write-ahead log (WAL), which etcdscope does not read; use a snapshot or member/snap/db"
-    )]
-    Wal,
+    /// The file is something else, and need not be damaged.
+    #[error(transparent)]
+    Other(OtherFormat),
     /// A page is missing or damaged.
     #[error(transparent)]
     Page(read::Error),
@@ -42,12 +38,6 @@ impl From<read::Error> for OpenError {
     fn from(error: read::Error) -> OpenError {
         if error == read::Error::Invalid { OpenError::NotBolt } else { OpenError::Page(error) }
     }
-}
-
-/// Recognizes the first record of a WAL segment: the length of a short frame, then the type and the tag of a CRC
-/// record.
-fn is_wal(head: &[u8]) -> bool {
-    matches!(head, [4..=16, 0, 0, 0, 0, 0, 0, _, 0x08, 0x04, 0x10, ..])
 }
 
 /// Reads a file in slices. Call [`Scan::feed`] with the bytes at [`Scan::wanted`] until there are none.
@@ -66,7 +56,7 @@ pub struct Scan {
 /// Reads the whole file in order, once it is known which of its bytes are in use.
 struct SecondPass {
     tree: bolt::Database<u32>,
-    freelist_errors: Vec<read::FreelistError>,
+    flaws: read::Flaws,
     search: Search,
     /// The offset up to which the file has been searched and hashed.
     position: u64,
@@ -79,7 +69,7 @@ struct SecondPass {
 
 impl SecondPass {
     fn start(reader: Reader<u32>, size: u64) -> Result<SecondPass, OpenError> {
-        let freelist_errors = reader.freelist_errors();
+        let flaws = reader.flaws();
         let tree = reader.finish()?;
         let is_missing = |name: &&str| !tree.buckets().any(|bucket| **bucket == *name.as_bytes());
         if let Some(name) = [Bucket::Key.name(), Bucket::Meta.name()].into_iter().find(is_missing) {
@@ -88,7 +78,7 @@ impl SecondPass {
         let (end, checksum) =
             if size % SECTOR == DIGEST { (size - DIGEST, None) } else { (size, Some(Checksum::Absent)) };
         let search = Search::new(&tree, end);
-        Ok(SecondPass { tree, freelist_errors, search, position: 0, end, hasher: Sha256::new(), checksum })
+        Ok(SecondPass { tree, flaws, search, position: 0, end, hasher: Sha256::new(), checksum })
     }
 
     /// Returns the next slice with the end of the one before, or else the SHA-256.
@@ -141,8 +131,8 @@ impl Scan {
             pass.feed(data);
             return Ok(());
         }
-        if self.read == 0 && is_wal(data) {
-            return Err(OpenError::Wal);
+        if self.read == 0 && !read::has_meta_page(data) {
+            return Err(OtherFormat::of(data).map_or(OpenError::NotBolt, OpenError::Other));
         }
         self.read += data.len() as u64;
         let result = self.reader.feed(data, |bucket, key, value| {
@@ -183,8 +173,11 @@ impl Scan {
             checksum: pass.checksum.unwrap_or_default(),
             version: model.cluster_version().to_owned(),
         };
-        let mut freelist_errors = pass.freelist_errors;
-        freelist_errors.extend(self.unreadable_freelist.map(read::FreelistError::Unreadable));
-        Snapshot { info, summary, model, freelist_errors }
+        let mut flaws = pass.flaws;
+        flaws.freelist.extend(self.unreadable_freelist.map(read::FreelistError::Unreadable));
+        if info.checksum == Checksum::Valid {
+            flaws.zeroed.clear();
+        }
+        Snapshot { info, summary, model, flaws }
     }
 }

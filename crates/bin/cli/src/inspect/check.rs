@@ -76,7 +76,7 @@ fn tables(census: &Census, failures: &[Failed]) -> String {
         ]
     });
     let unchecked = |is_kms: bool, reason: &str| {
-        let uses = census.encryption.iter().filter(|used| used.prefix.starts_with("k8s:enc:kms:") == is_kms);
+        let uses = census.encryption.iter().filter(|used| used.is_kms() == is_kms);
         match uses.map(|used| used.unchecked).sum::<u64>() {
             0 => String::new(),
             n => format!("Encrypted values that were not checked: {n}; {reason}.\n"),

@@ -1,10 +1,28 @@
-//! Compares a stored freelist with the pages that the trees use, as bbolt's `Tx.Check` does.
+//! Finds the damage that does not keep a file from being read.
 //!
-//! Reading does not need the freelist. A writer that trusts a wrong one overwrites live pages, or never reuses others.
+//! A stored freelist is compared with the pages that the trees use, as bbolt's `Tx.Check` does. Reading does not need
+//! it, but a writer that trusts a wrong one overwrites live pages, or never reuses others.
 
 use super::Error;
 use crate::PageId;
 use indexmap::IndexSet;
+
+/// What is wrong with a file whose trees can be read.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Flaws {
+    /// The meta page that is invalid. If it was the newer one, the last commit is lost.
+    pub invalid_meta: Option<PageId>,
+    /// Why `etcdutl snapshot status` rejects the stored freelist.
+    pub freelist: Vec<FreelistError>,
+    /// The overflow pages of leaves that have only zeros. Few values contain so many.
+    pub zeroed: Vec<PageId>,
+}
+
+/// Reports whether the bytes that a leaf uses of one page seem to have been erased. A single zero does not count,
+/// because Kubernetes' protobuf envelope ends in one.
+pub(super) fn is_zeroed(used: &[u8]) -> bool {
+    used.len() > 1 && used.iter().all(|byte| *byte == 0)
+}
 
 /// A page about which the stored freelist is wrong. The first three messages are bbolt's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]

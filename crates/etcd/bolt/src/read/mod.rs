@@ -10,7 +10,7 @@ mod schedule;
 #[cfg(test)]
 mod tests;
 
-pub use check::FreelistError;
+pub use check::{Flaws, FreelistError};
 pub use error::{Error, Problem};
 pub use parse::HEAD_SIZE;
 
@@ -110,6 +110,13 @@ impl<V: Value> Reader<V> {
         check::freelist(stored, nodes, schedule.unclaimed())
     }
 
+    /// Returns what is wrong with a file that can be read, once every page has been.
+    pub fn flaws(&self) -> Flaws {
+        let Some(Walk { head, zeroed, .. }) = &self.walk else { return Flaws::default() };
+        let invalid_meta = head.is_alone.then_some(1 - head.id);
+        Flaws { invalid_meta, freelist: self.freelist_errors(), zeroed: zeroed.clone() }
+    }
+
     /// Links the pages into a database.
     ///
     /// # Errors
@@ -136,6 +143,8 @@ struct Walk<V> {
     freelist: Option<Vec<PageId>>,
     /// The branches and leaves read so far.
     nodes: Vec<PageId>,
+    /// See [`Flaws::zeroed`].
+    zeroed: Vec<PageId>,
 }
 
 impl<V: Value> Walk<V> {
@@ -144,7 +153,7 @@ impl<V: Value> Walk<V> {
             return Err(truncated(head.meta, file_size));
         }
         let (schedule, layout) = (Schedule::new(head.meta), Layout::new(head.meta));
-        Ok(Walk { head, schedule, layout, freelist: None, nodes: Vec::new() })
+        Ok(Walk { head, schedule, layout, freelist: None, nodes: Vec::new(), zeroed: Vec::new() })
     }
 
     /// Schedules the pages that the meta page refers to.
@@ -161,8 +170,12 @@ impl<V: Value> Walk<V> {
         value: &mut impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
     ) -> Result<(), E> {
         let (id, overflow) = (header.id, header.overflow);
-        let entries =
-            || parse::leaf(&bytes, header).map(|(entries, _)| entries).map_err(|problem| problem.at(id));
+        let mut entries = || {
+            let (entries, used) = parse::leaf(&bytes, header).map_err(|problem| problem.at(id))?;
+            let pages = bytes[..used].chunks(self.head.meta.page_size as usize).zip(id..);
+            self.zeroed.extend(pages.filter(|(page, _)| check::is_zeroed(page)).map(|(_, id)| id));
+            Ok::<_, Error>(entries)
+        };
         if header.flags != FREELIST {
             self.nodes.push(id);
         }

@@ -31,6 +31,8 @@ pub(super) struct MetaPage {
     pub id: PageId,
     pub meta: Meta,
     pub freelist: Option<PageId>,
+    /// Whether the other meta page is invalid.
+    pub is_alone: bool,
 }
 
 impl MetaPage {
@@ -42,9 +44,10 @@ impl MetaPage {
         let second =
             |size: u32| MetaPage::parse(1, head.get(size as usize..)?).filter(|m| m.meta.page_size == size);
         match MetaPage::parse(0, head) {
-            Some(first) => {
-                Ok(second(first.meta.page_size).filter(|m| m.meta.txid > first.meta.txid).unwrap_or(first))
-            }
+            Some(first) => Ok(second(first.meta.page_size).map_or(first, |second| MetaPage {
+                is_alone: false,
+                ..if second.meta.txid > first.meta.txid { second } else { first }
+            })),
             None => PAGE_SIZES.filter(|size| size.is_power_of_two()).find_map(second).ok_or(Error::Invalid),
         }
     }
@@ -62,7 +65,7 @@ impl MetaPage {
         // Later commits must be able to increment the transaction ID.
         let plausible = PAGE_SIZES.contains(&meta.page_size) && meta.txid < 1 << 63;
         let freelist = u64_at(m, 32).filter(|page| *page != NO_FREELIST);
-        (intact && plausible).then_some(MetaPage { id, meta, freelist })
+        (intact && plausible).then_some(MetaPage { id, meta, freelist, is_alone: true })
     }
 }
 

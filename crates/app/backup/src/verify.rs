@@ -1,0 +1,66 @@
+//! Decides whether a backup is good, from what opening it and its [`census`](crate::census()) have found.
+
+use crate::Backup;
+use indexmap::IndexMap;
+use protocol::backup::{Census, Failure, KeyUse, ValueError};
+use protocol::query::storage::AlarmKind;
+use protocol::snapshot::Checksum;
+use protocol::verification::{Damage, Passed, Unchecked, Verification};
+
+/// Judges a file. `census` is that of the same file.
+pub fn verify(backup: &Backup, census: &Census) -> Verification {
+    let snapshot = &backup.snapshot;
+    let (mut invalid, mut not_modelled, mut missing_keys) = (Vec::new(), Vec::new(), IndexMap::new());
+    for failure @ Failure { error, .. } in &census.failures {
+        match error {
+            ValueError::MissingKey { prefix, .. } | ValueError::OtherResource { prefix } => {
+                *missing_keys.entry(prefix.clone()).or_default() += 1;
+            }
+            ValueError::NotModelled(_) => not_modelled.push(failure.clone()),
+            _ => invalid.push(failure.clone()),
+        }
+    }
+    let encrypted = || census.encryption.iter().filter(|used| !used.prefix.is_empty());
+    let suspect_keys: IndexMap<_, _> = encrypted()
+        .filter(|used| used.failed > 1 && !missing_keys.contains_key(&used.prefix))
+        .filter(|used| encrypted().all(|other| other.prefix != used.prefix || other.failed == other.current))
+        .map(|used| (&used.prefix, Damage::SuspectKey(used.prefix.clone())))
+        .collect();
+    let damaged_rows = snapshot.model.index().damaged_rows();
+    let damage = [
+        (snapshot.info.checksum == Checksum::Mismatch).then_some(Damage::Checksum),
+        snapshot.flaws.invalid_meta.map(Damage::MetaPage),
+        snapshot.flaws.freelist.first().map(|error| Damage::Freelist(error.to_string())),
+        (damaged_rows > 0).then_some(Damage::Rows(damaged_rows)),
+        (!invalid.is_empty()).then_some(Damage::Values(invalid)),
+    ];
+
+    let unchecked_where = |is_kms: bool| {
+        let total = encrypted().filter(|used| used.is_kms() == is_kms).map(|used| used.unchecked).sum();
+        Some(total).filter(|total| *total > 0)
+    };
+    let zeroed = &snapshot.flaws.zeroed;
+    let has_alarm = snapshot.summary.alarms.iter().any(|alarm| alarm.kind == AlarmKind::Corrupt);
+    let unchecked = [
+        (snapshot.info.checksum == Checksum::Absent).then_some(Unchecked::NoChecksum),
+        zeroed.first().map(|&first| Unchecked::ZeroedPages { count: zeroed.len() as u64, first }),
+        unchecked_where(false).map(Unchecked::NoConfiguration),
+        unchecked_where(true).map(Unchecked::Kms),
+        (!not_modelled.is_empty()).then_some(Unchecked::NotModelled(not_modelled)),
+        has_alarm.then_some(Unchecked::CorruptAlarm),
+    ];
+    let missing_keys =
+        missing_keys.into_iter().map(|(prefix, count)| Unchecked::MissingKey { prefix, count });
+
+    let decrypted = |used: &KeyUse| used.current - used.failed - used.unchecked;
+    Verification {
+        damage: damage.into_iter().flatten().chain(suspect_keys.into_values()).collect(),
+        unchecked: unchecked.into_iter().flatten().chain(missing_keys).collect(),
+        passed: Some(Passed {
+            revision: snapshot.summary.revision,
+            objects: census.versions.iter().flat_map(|resource| &resource.counts).map(|(_, n)| n).sum(),
+            decrypted: encrypted().map(decrypted).sum(),
+            foreign_keys: census.foreign_keys,
+        }),
+    }
+}

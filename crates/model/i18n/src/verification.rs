@@ -1,0 +1,58 @@
+//! The sentences of the verdict on a backup.
+
+use crate::backup::stored_as;
+use crate::headline::Tone;
+use crate::{T, msg, num, say};
+use protocol::verification::{Damage, Passed, Unchecked, Verdict};
+
+/// Returns the verdict in one sentence, and how to draw it.
+pub fn verdict(t: T, verdict: Verdict) -> (Tone, &'static str) {
+    match verdict {
+        Verdict::Good => (Tone::Plain, t.s(msg::VERIFY_GOOD)),
+        Verdict::Damaged => (Tone::Failure, t.s(msg::VERIFY_DAMAGED)),
+        Verdict::NotFullyChecked => (Tone::Warning, t.s(msg::VERIFY_PARTIAL)),
+    }
+}
+
+/// Says what has failed. The objects of [`Damage::Values`] are only counted.
+pub fn damage(t: T, damage: &Damage) -> String {
+    match damage {
+        Damage::Unreadable(error) => say!(t, msg::VERIFY_UNREADABLE, error),
+        Damage::Checksum => t.s(msg::SNAPSHOT_CHECKSUM).into(),
+        Damage::MetaPage(page) => say!(t, msg::VERIFY_META, page),
+        Damage::Freelist(error) => say!(t, msg::VERIFY_FREELIST, error),
+        Damage::Rows(count) => say!(t, msg::VERIFY_ROWS, n = num(*count)),
+        Damage::Values(failures) => say!(t, msg::BACKUP_FAILED, n = num(failures.len() as u64)),
+        Damage::SuspectKey(prefix) => say!(t, msg::VERIFY_SUSPECT_KEY, key = stored_as(t, prefix)),
+    }
+}
+
+/// Says what was not checked, and why. The objects of [`Unchecked::NotModelled`] are only counted.
+pub fn unchecked(t: T, unchecked: &Unchecked) -> String {
+    match unchecked {
+        Unchecked::NoChecksum => t.s(msg::VERIFY_NO_CHECKSUM).into(),
+        Unchecked::ZeroedPages { count, first } => say!(t, msg::VERIFY_ZEROED, n = num(*count), page = first),
+        Unchecked::NoConfiguration(count) => say!(t, msg::VERIFY_NO_KEYS, n = num(*count)),
+        Unchecked::MissingKey { prefix, count } => {
+            say!(t, msg::VERIFY_MISSING_KEY, n = num(*count), key = stored_as(t, prefix))
+        }
+        Unchecked::Kms(count) => say!(t, msg::VERIFY_KMS, n = num(*count)),
+        Unchecked::NotModelled(failures) => say!(t, msg::VERIFY_NOT_MODELLED, n = num(failures.len() as u64)),
+        Unchecked::CorruptAlarm => t.s(msg::VERIFY_ALARM).into(),
+    }
+}
+
+/// Says what has passed, and what no verdict covers. The first sentence is the main one.
+pub fn passed(t: T, passed: &Passed) -> Vec<String> {
+    let Passed { revision, objects, decrypted, foreign_keys } = *passed;
+    let sentences = [
+        Some(match objects {
+            0 => say!(t, msg::VERIFY_NO_OBJECTS, revision),
+            _ => say!(t, msg::VERIFY_OBJECTS, n = num(objects), revision),
+        }),
+        (decrypted > 0).then(|| say!(t, msg::VERIFY_DECRYPTED, n = num(decrypted))),
+        (foreign_keys > 0).then(|| say!(t, msg::VERIFY_FOREIGN, n = num(foreign_keys))),
+        Some(t.s(msg::VERIFY_SCOPE).into()),
+    ];
+    sentences.into_iter().flatten().collect()
+}
