@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use futures::future::LocalBoxFuture;
 use inspect::database::IndexedRow;
-use inspect::snapshot::{self, Scan, Snapshot, decode_row};
+use inspect::snapshot::{self, HEAD_SIZE, Salvager, Scan, Snapshot, decode_row};
 use protocol::backup::ValueError;
 use std::ops::Range;
 use wire::mvccpb::KeyValue;
@@ -61,6 +61,17 @@ impl Backup {
         Ok(Backup { snapshot: scan.finish(), source })
     }
 
+    /// Indexes the rows that a damaged file of `size` bytes still has. See [`inspect::snapshot::Salvage`].
+    ///
+    /// # Errors
+    /// If the file cannot be read, has another format, or has no row left.
+    pub async fn salvage(source: Box<dyn Source>, size: u64) -> Result<Backup, OpenError> {
+        let read = async |range| source.read(range).await.map_err(OpenError::Read);
+        let mut salvager = Salvager::new(&read(0..size.min(HEAD_SIZE)).await?)?;
+        bolt::read::salvage::salvage(size, read, |finding| salvager.add(finding)).await?;
+        Ok(Backup { snapshot: salvager.finish(size)?, source })
+    }
+
     /// Reads one of this file's rows.
     pub async fn read(&self, row: &IndexedRow) -> Result<KeyValue, ValueError> {
         decode_row(row, self.source.read(self.snapshot.range_of(row)).await.map_err(ValueError::Invalid)?)
@@ -109,7 +120,9 @@ pub(crate) fn batches<T>(items: &[T], size: impl Fn(&T) -> u64) -> impl Iterator
     items.split_inclusive(move |item| {
         total += size(item);
         let is_full = total >= BATCH;
-        total *= u64::from(!is_full);
+        if is_full {
+            total = 0;
+        }
         is_full
     })
 }

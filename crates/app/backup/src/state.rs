@@ -130,6 +130,12 @@ impl<'a> State<'a> {
         found
     }
 
+    /// Reports whether the file was salvaged, and the entry's put may not be its key's last value.
+    pub fn is_uncertain(&self, entry: &Entry) -> bool {
+        let salvage = self.backup.snapshot.salvage.as_ref();
+        salvage.zip(entry.put).is_some_and(|(salvage, put)| salvage.is_uncertain(entry.history, put))
+    }
+
     /// Says what a key stands for.
     pub fn identity(&self, key: &[u8]) -> Identity {
         self.classifier.identity(key)

@@ -35,7 +35,7 @@ pub struct LayoutError {
 }
 
 /// The kinds of [`LayoutError`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum LayoutProblem {
     /// The page is a meta page, or extends past the high-water mark.
     #[error("out of bounds")]

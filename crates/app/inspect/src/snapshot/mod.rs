@@ -5,12 +5,14 @@
 
 mod export;
 mod format;
+mod salvage;
 mod scan;
 mod unused;
 
 pub use bolt::read::{HEAD_SIZE, has_meta_page};
 pub use export::Decrypter;
 pub use format::OtherFormat;
+pub use salvage::{Salvage, Salvager};
 pub use scan::{OpenError, Scan};
 
 use crate::database::{History, IndexedRow, Model};
@@ -33,6 +35,8 @@ pub struct Snapshot {
     pub summary: Database,
     /// What is wrong with its pages, although they can be read. Zeroed pages are not listed if the checksum is valid.
     pub flaws: bolt::read::Flaws,
+    /// What is missing, if the file was read by a [`Salvager`].
+    pub salvage: Option<Salvage>,
 }
 
 /// Why a key has no value at a revision.
@@ -72,6 +76,9 @@ impl Snapshot {
 
     /// Returns where the encoded `KeyValue` of one of this file's rows is, for [`decode_row`].
     pub fn range_of(&self, row: &IndexedRow) -> Range<u64> {
+        if let Some(offset) = self.salvage.as_ref().map(|salvage| salvage.offset(row)) {
+            return offset..offset + u64::from(row.size);
+        }
         let at = self.model.locate(row).expect("the index and the tree have the same rows");
         let page = at.page * u64::from(self.summary.page_size);
         page + at.value.start as u64..page + at.value.end as u64

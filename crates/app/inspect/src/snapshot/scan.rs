@@ -178,6 +178,6 @@ impl Scan {
         if info.checksum == Checksum::Valid {
             flaws.zeroed.clear();
         }
-        Snapshot { info, summary, model, flaws }
+        Snapshot { info, summary, model, flaws, salvage: None }
     }
 }

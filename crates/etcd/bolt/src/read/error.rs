@@ -3,7 +3,7 @@
 use crate::{LayoutError, LayoutProblem, PageId};
 
 /// An error reading a bbolt file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum Error {
     /// Neither page 0 nor page 1 is a valid meta page. The message is bbolt's.
     #[error("invalid database")]
@@ -19,7 +19,7 @@ pub enum Error {
 }
 
 /// What is wrong with a page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum Problem {
     /// The file ends before the end of this page.
     #[error("the file is truncated: it has {size} of {expected} bytes")]
@@ -35,6 +35,12 @@ pub enum Problem {
     /// The page refers to, or overflows into, a page that already has another use.
     #[error("refers to page {0}, which is already in use: the tree has a cycle or a shared page")]
     MultipleReferences(PageId),
+    /// The page has been erased.
+    #[error("it has only zeros")]
+    Zeroed,
+    /// The page is a meta page, and fails its checksum.
+    #[error("invalid meta page")]
+    InvalidMeta,
     /// The header names another page.
     #[error("its header has the ID {0}")]
     WrongId(PageId),

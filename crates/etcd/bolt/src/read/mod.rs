@@ -1,11 +1,13 @@
 //! Reads a bbolt file into a [`Database`] with the same page IDs. Any input ends in a database or an [`Error`].
 //!
 //! [`layout`] reads a file that is in memory. A [`Reader`] does no I/O, and requests a large file in slices.
-//! Whatever follows the last page, such as the SHA-256 of a snapshot, is ignored.
+//! Whatever follows the last page, such as the SHA-256 of a snapshot, is ignored. [`salvage`] reads what is left of
+//! a file that the others reject.
 
 mod check;
 mod error;
 mod parse;
+pub mod salvage;
 mod schedule;
 #[cfg(test)]
 mod tests;

@@ -1,4 +1,7 @@
 //! Parses single pages. [`crate::format`] has their layout.
+//!
+//! bbolt writes keys and values in order and without gaps, and the offsets that a [`crate::Database`] reports depend on
+//! that. An element that does not follow the previous one is therefore invalid.
 
 use super::{Error, Problem};
 use crate::format::{
@@ -6,7 +9,7 @@ use crate::format::{
 };
 use crate::{Key, Meta, PageId};
 use bytes::Bytes;
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
 /// Page sizes are those of the operating system: 4 KiB on most, up to 64 KiB on ARM and POWER.
 const PAGE_SIZES: RangeInclusive<u32> = 1024..=65_536;
@@ -85,44 +88,17 @@ impl Header {
     }
 }
 
-/// Takes the keys and values from a page. bbolt writes them in order and without gaps, and the offsets that a
-/// [`crate::Database`] reports depend on that.
-struct Cursor<'a> {
-    page: &'a Bytes,
-    next: usize,
-}
-
-impl Cursor<'_> {
-    /// Takes as many bytes as the u32 at `size_at` says.
-    fn take(&mut self, size_at: usize) -> Option<Bytes> {
-        let start = self.next;
-        self.next =
-            start.checked_add(u32_at(self.page, size_at)? as usize).filter(|end| *end <= self.page.len())?;
-        Some(self.page.slice(start..self.next))
-    }
-
-    /// Takes the key of the element at `element`, whose offset and size are the two u32 at `fields`.
-    fn key(&mut self, element: usize, fields: usize) -> Option<Key> {
-        let follows = element.checked_add(u32_at(self.page, fields)? as usize)? == self.next;
-        Some(self.take(fields + 4).filter(|key| follows && !key.is_empty())?[..].into())
-    }
-}
-
-/// Parses each element with `parse`, which gets its offset. Returns them and the number of bytes used.
-fn elements<T>(
-    page: &Bytes,
-    header: Header,
-    parse: impl Fn(&mut Cursor, usize) -> Option<T>,
-) -> Result<(Vec<T>, usize), Problem> {
-    let count = usize::from(header.count);
-    let mut cursor = Cursor { page, next: PAGE_HEADER + count * ELEMENT };
-    let element = |i| parse(&mut cursor, PAGE_HEADER + i * ELEMENT).ok_or(Problem::InvalidElement(i));
-    Ok(((0..count).map(element).collect::<Result<_, _>>()?, cursor.next))
-}
-
 /// Returns the first key and the page ID of each child of a branch.
-pub(super) fn branch(page: &Bytes, header: Header) -> Result<Vec<(Key, PageId)>, Problem> {
-    Ok(elements(page, header, |cursor, at| Some((cursor.key(at, at)?, u64_at(page, at + 8)?)))?.0)
+pub(super) fn branch(page: &[u8], header: Header) -> Result<Vec<(Key, PageId)>, Problem> {
+    let count = usize::from(header.count);
+    let mut next = PAGE_HEADER + count * ELEMENT;
+    let mut child = |at: usize| {
+        let key =
+            at.checked_add(u32_at(page, at)? as usize)?..next.checked_add(u32_at(page, at + 4)? as usize)?;
+        let follows = std::mem::replace(&mut next, key.end) == key.start;
+        Some((page.get(key).filter(|key| follows && !key.is_empty())?.into(), u64_at(page, at + 8)?))
+    };
+    (0..count).map(|i| child(PAGE_HEADER + i * ELEMENT).ok_or(Problem::InvalidElement(i))).collect()
 }
 
 /// Returns the page IDs of a freelist, as far as the page has them. A count of 0xFFFF or more precedes them.
@@ -139,12 +115,35 @@ pub(super) struct Entry {
     pub value: Bytes,
 }
 
+/// Returns whether each element of a leaf is a bucket, and the ranges of its key and its value, which can extend past
+/// `page`. It stops at the first element that does not follow the previous one.
+pub(super) fn leaf_ranges(
+    page: &[u8],
+    header: Header,
+) -> impl Iterator<Item = (bool, Range<usize>, Range<usize>)> {
+    let count = usize::from(header.count);
+    let mut next = PAGE_HEADER + count * ELEMENT;
+    (PAGE_HEADER..).step_by(ELEMENT).take(count).map_while(move |at| {
+        let [flags, offset, key_size, value_size] = [0, 4, 8, 12].map(|field| u32_at(page, at + field));
+        let key = at.checked_add(offset? as usize)?..next.checked_add(key_size? as usize)?;
+        let value = key.end..key.end.checked_add(value_size? as usize)?;
+        let follows = std::mem::replace(&mut next, value.end) == key.start;
+        (follows && !key.is_empty()).then_some((flags? & BUCKET != 0, key, value))
+    })
+}
+
 /// Returns the elements of a leaf and the number of bytes used.
 pub(super) fn leaf(page: &Bytes, header: Header) -> Result<(Vec<Entry>, usize), Problem> {
-    elements(page, header, |cursor, at| {
-        let is_bucket = u32_at(page, at)? & BUCKET != 0;
-        Some(Entry { is_bucket, key: cursor.key(at, at + 4)?, value: cursor.take(at + 12)? })
-    })
+    let (mut entries, mut used) = (Vec::new(), PAGE_HEADER);
+    for (is_bucket, key, value) in leaf_ranges(page, header).take_while(|(.., value)| value.end <= page.len())
+    {
+        used = value.end;
+        entries.push(Entry { is_bucket, key: page[key].into(), value: page.slice(value) });
+    }
+    match entries.len() {
+        valid if valid < header.count.into() => Err(Problem::InvalidElement(valid)),
+        _ => Ok((entries, used)),
+    }
 }
 
 /// Parses the value of a bucket: its root page ID, or else 0 and the elements of its inline leaf.

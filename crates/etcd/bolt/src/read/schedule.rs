@@ -4,6 +4,7 @@
 //! time, and each level in file order. Nearly all pages are leaves, so most of the file is read in large slices.
 //! Every page is claimed once, which rules out cycles and bounds the work by the size of the file.
 
+use super::check::is_zeroed;
 use super::parse::Header;
 use super::{Error, Problem};
 use crate::format::META_PAGES;
@@ -18,7 +19,7 @@ const SLICE: u64 = 4 << 20;
 const GAP: u64 = 128 << 10;
 /// The size limit of a page with its overflow pages, in bytes. A leaf has at most four large values, each of which
 /// is limited to 1.5 MiB by default.
-const MAX_NODE: u64 = 256 << 20;
+pub(super) const MAX_NODE: u64 = 256 << 20;
 
 /// A page that is referred to and has not been visited.
 struct Pending {
@@ -107,6 +108,9 @@ impl Schedule {
         };
         let Some(header) = bytes(1).and_then(|page| Header::parse(&page)) else { return Ok(None) };
         let pages = u64::from(header.overflow) + 1;
+        if bytes(1).is_some_and(|page| is_zeroed(&page)) {
+            return Err(Problem::Zeroed.at(id));
+        }
         if header.id != id {
             return Err(Problem::WrongId(header.id).at(id));
         }

@@ -1,0 +1,184 @@
+//! Indexes the rows that [`bolt::read::salvage`] finds in a damaged file.
+//!
+//! A row never changes once it is written, so one from any page tells what was written at its revision. A key's highest
+//! revision is therefore its best known state. But a free page can hold the last put of a key whose deletion has been
+//! compacted, so an object from a page that the tree does not reach is *uncertain*.
+
+use super::{OpenError, OtherFormat, Snapshot};
+use crate::database::{ContentsBuilder, History, IndexedRow, Model, REVISION_SIZE};
+use bolt::read::salvage::{self, Bounds, Finding, FoundRow, Lost};
+use bolt::read::{self, Flaws};
+use indexmap::IndexSet;
+use mvcc::{Bucket, BucketKey};
+use prost::encoding::decode_varint;
+use protocol::snapshot::FileInfo;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+use wire::Message;
+use wire::mvccpb::KeyValue;
+
+/// What is missing from a salvaged [`Snapshot`], and where its rows were found.
+#[derive(Default)]
+pub struct Salvage {
+    /// What is wrong with the pages, by page.
+    pub errors: Vec<read::Error>,
+    /// The revisions for which the tree lacks rows, in order. The last range can end at `i64::MAX`.
+    pub lost_revisions: Vec<RangeInclusive<i64>>,
+    /// The keys whose newest known row is damaged.
+    pub torn_keys: BTreeSet<Vec<u8>>,
+    /// The number of rows in intact pages of the tree that are not a valid `KeyValue`.
+    pub invalid_rows: u64,
+    rows: BTreeMap<BucketKey, Place>,
+}
+
+/// Where a row was found.
+struct Place {
+    /// The position of its `KeyValue` in the file, in bytes.
+    offset: u64,
+    is_reached: bool,
+}
+
+impl Salvage {
+    /// Reports whether `put` may not be the last value of its key: that key may have been deleted long ago, or is known
+    /// to have a later row.
+    pub fn is_uncertain(&self, history: History, put: &IndexedRow) -> bool {
+        !self.rows[&put.bucket_key()].is_reached || self.torn_keys.contains(history.key)
+    }
+
+    pub(super) fn offset(&self, row: &IndexedRow) -> u64 {
+        self.rows[&row.bucket_key()].offset
+    }
+}
+
+/// Collects the findings of [`bolt::read::salvage`] in their order.
+#[derive(Default)]
+pub struct Salvager {
+    salvage: Salvage,
+    contents: ContentsBuilder,
+    errors: IndexSet<read::Error>,
+    /// The highest revision for which the tree lacks rows.
+    last_lost: Option<i64>,
+    /// The damaged rows of the tree whose etcd keys can be read.
+    torn: Vec<(BucketKey, Vec<u8>)>,
+}
+
+impl Salvager {
+    /// Starts on a file with these first bytes.
+    ///
+    /// # Errors
+    /// If the file has another format.
+    pub fn new(head: &[u8]) -> Result<Salvager, OpenError> {
+        match OtherFormat::of(head).filter(|_| !read::has_meta_page(head)) {
+            Some(format) => Err(OpenError::Other(format)),
+            None => Ok(Salvager::default()),
+        }
+    }
+
+    /// Takes the next finding.
+    pub fn add(&mut self, finding: Finding) {
+        let name = Bucket::Key.name().as_bytes();
+        match finding {
+            Finding::Row(FoundRow { bucket: Some(bucket), key, value, is_whole, .. }) if *bucket != *name => {
+                if is_whole {
+                    self.contents.add(&bucket, &key, &value);
+                }
+            }
+            Finding::Row(row) => self.add_revision(&row),
+            Finding::Loss(lost, error) => {
+                self.errors.insert(error);
+                let last = self.salvage.rows.last_key_value().map_or(0, |(at, _)| at.rev.main);
+                match lost {
+                    Lost::Rows(bucket, bounds) if *bucket == *name => self.lose(revisions(&bounds)),
+                    Lost::Buckets(bounds) if salvage::is_within(&bounds, name) => self.lose(1..=i64::MAX),
+                    Lost::LastCommit => self.lose(last + 1..=i64::MAX),
+                    Lost::Rows(..) | Lost::Buckets(_) => {}
+                }
+            }
+        }
+    }
+
+    fn lose(&mut self, revisions: RangeInclusive<i64>) {
+        self.last_lost = self.last_lost.max(Some(*revisions.end()));
+        self.salvage.lost_revisions.push(revisions);
+    }
+
+    fn add_revision(&mut self, row: &FoundRow) {
+        let is_reached = row.bucket.is_some();
+        let Some(at) = BucketKey::from_bytes(&row.key) else {
+            self.salvage.invalid_rows += u64::from(is_reached);
+            return;
+        };
+        // Beyond the last loss, the tree is complete. A row that it lacks there has been compacted.
+        if !is_reached && (self.last_lost < Some(at.rev.main) || self.salvage.rows.contains_key(&at)) {
+            return;
+        }
+        // The marker of a restore with `--bump-revision` is empty.
+        let is_valid = |kv: KeyValue| {
+            row.value.is_empty() || !kv.key.is_empty() && (at.tombstone || kv.mod_revision == at.rev.main)
+        };
+        if row.is_whole && KeyValue::decode(row.value.clone()).is_ok_and(is_valid) {
+            if self.salvage.rows.insert(at, Place { offset: row.offset, is_reached }).is_none() {
+                self.contents.add(Bucket::Key.name().as_bytes(), &row.key, &row.value);
+            }
+        } else if is_reached {
+            self.torn.extend(leading_key(&row.value).map(|key| (at, key.to_vec())));
+            if row.is_whole {
+                self.salvage.invalid_rows += 1;
+                self.lose(at.rev.main..=at.rev.main);
+            }
+        }
+    }
+
+    /// Builds the index of a file of `size` bytes. The result has no pages, and its checksum is not examined.
+    ///
+    /// # Errors
+    /// If no row was found, with the first reason.
+    pub fn finish(self, size: u64) -> Result<Snapshot, OpenError> {
+        let Salvager { mut salvage, contents, errors, torn, .. } = self;
+        salvage.errors = errors.into_iter().collect();
+        salvage.errors.sort_by_key(|error| match error {
+            read::Error::Invalid => 0,
+            read::Error::Page { page, .. } => *page,
+        });
+        if let Some(error) = salvage.errors.first().filter(|_| salvage.rows.is_empty()) {
+            return Err((*error).into());
+        }
+        salvage.lost_revisions = merged(salvage.lost_revisions);
+        let model = Model::new(bolt::Database::new(), contents.finish(), REVISION_SIZE as u32);
+        let newest = |key: &[u8]| Some(model.index().history(key)?.rows().next_back()?.bucket_key());
+        salvage.torn_keys =
+            torn.into_iter().filter(|(at, key)| newest(key) < Some(*at)).map(|(_, key)| key).collect();
+        let summary = model.summary();
+        let version = model.cluster_version().to_owned();
+        let info = FileInfo { size, version, revisions: [summary.revision; 2], ..FileInfo::default() };
+        Ok(Snapshot { info, model, summary, flaws: Flaws::default(), salvage: Some(salvage) })
+    }
+}
+
+/// Returns the main revisions that the rows within bounds of the `key` bucket can have.
+fn revisions(bounds: &Bounds) -> RangeInclusive<i64> {
+    let [low, high] = bounds.each_ref().map(|key| Some(BucketKey::from_bytes(key.as_ref()?)?.rev));
+    let last = high.map_or(i64::MAX, |high| if high.sub == 0 { high.main - 1 } else { high.main });
+    low.map_or(1, |low| low.main)..=last
+}
+
+/// Sorts ranges, and joins those that touch.
+fn merged(mut ranges: Vec<RangeInclusive<i64>>) -> Vec<RangeInclusive<i64>> {
+    ranges.retain(|range| !range.is_empty());
+    ranges.sort_by_key(|range| *range.start());
+    ranges.dedup_by(|next, kept| {
+        let touches = *next.start() <= kept.end().saturating_add(1);
+        if touches {
+            *kept = *kept.start()..=*kept.end().max(next.end());
+        }
+        touches
+    });
+    ranges
+}
+
+/// Returns the etcd key from the start of an encoded `KeyValue`, whose first field it is.
+fn leading_key(start: &[u8]) -> Option<&[u8]> {
+    let mut rest = start.strip_prefix(&[0x0a])?;
+    let length = usize::try_from(decode_varint(&mut rest).ok()?).ok()?;
+    rest.get(..length)
+}
