@@ -8,6 +8,7 @@ use super::{OpenError, OtherFormat, Snapshot};
 use crate::database::{ContentsBuilder, History, IndexedRow, Model, REVISION_SIZE};
 use bolt::read::salvage::{self, Bounds, Finding, FoundRow, Lost};
 use bolt::read::{self, Flaws};
+use bytes::Bytes;
 use indexmap::IndexSet;
 use mvcc::{Bucket, BucketKey};
 use prost::encoding::decode_varint;
@@ -16,6 +17,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use wire::Message;
 use wire::mvccpb::KeyValue;
+
+/// The tags of the fields of `mvccpb.KeyValue`. The numbers are its two revisions and its version.
+const KEY_TAG: u8 = 0x0a;
+const NUMBER_TAGS: [u8; 3] = [0x10, 0x18, 0x20];
+const VALUE_TAG: u8 = 0x2a;
+const LEASE_TAG: u8 = 0x30;
 
 /// What is missing from a salvaged [`Snapshot`], and where its rows were found.
 #[derive(Default)]
@@ -84,6 +91,7 @@ impl Salvager {
                 }
             }
             Finding::Row(row) => self.add_revision(&row),
+            Finding::Fragment { offset, bytes } => self.add_fragment(offset, &bytes),
             Finding::Loss(lost, error) => {
                 self.errors.insert(error);
                 let last = self.salvage.rows.last_key_value().map_or(0, |(at, _)| at.rev.main);
@@ -100,6 +108,37 @@ impl Salvager {
     fn lose(&mut self, revisions: RangeInclusive<i64>) {
         self.last_lost = self.last_lost.max(Some(*revisions.end()));
         self.salvage.lost_revisions.push(revisions);
+    }
+
+    /// Adds the rows of lost revisions that are in pages without a header. A row starts with its revision.
+    fn add_fragment(&mut self, offset: u64, bytes: &Bytes) {
+        let lost = merged(std::mem::take(&mut self.salvage.lost_revisions));
+        let is_lost = |revision| {
+            lost.get(lost.partition_point(|range| *range.end() < revision))
+                .is_some_and(|range| range.contains(&revision))
+        };
+        let mut start = 0;
+        while let Some(revision) = bytes.get(start..start + REVISION_SIZE) {
+            let row = BucketKey::from_bytes(revision).filter(|at| is_lost(at.rev.main)).and_then(|_| {
+                let is_tombstone = bytes.get(start + REVISION_SIZE) == Some(&b't');
+                let value = start + REVISION_SIZE + usize::from(is_tombstone);
+                Some(value..value + encoded_length(&bytes[value..], is_tombstone)?)
+            });
+            let Some(value) = row else {
+                start += 1;
+                continue;
+            };
+            let (key, offset) = (bytes[start..value.start].into(), offset + value.start as u64);
+            start = value.end;
+            self.add_revision(&FoundRow {
+                bucket: None,
+                key,
+                value: bytes.slice(value),
+                is_whole: true,
+                offset,
+            });
+        }
+        self.salvage.lost_revisions = lost;
     }
 
     fn add_revision(&mut self, row: &FoundRow) {
@@ -121,7 +160,7 @@ impl Salvager {
                 self.contents.add(Bucket::Key.name().as_bytes(), &row.key, &row.value);
             }
         } else if is_reached {
-            self.torn.extend(leading_key(&row.value).map(|key| (at, key.to_vec())));
+            self.torn.extend(take_bytes(&mut &row.value[..], KEY_TAG).map(|key| (at, key.to_vec())));
             if row.is_whole {
                 self.salvage.invalid_rows += 1;
                 self.lose(at.rev.main..=at.rev.main);
@@ -176,9 +215,27 @@ fn merged(mut ranges: Vec<RangeInclusive<i64>>) -> Vec<RangeInclusive<i64>> {
     ranges
 }
 
-/// Returns the etcd key from the start of an encoded `KeyValue`, whose first field it is.
-fn leading_key(start: &[u8]) -> Option<&[u8]> {
-    let mut rest = start.strip_prefix(&[0x0a])?;
-    let length = usize::try_from(decode_varint(&mut rest).ok()?).ok()?;
-    rest.get(..length)
+/// Removes a length-delimited protobuf field from the start of `rest`, and returns its contents.
+fn take_bytes<'a>(rest: &mut &'a [u8], tag: u8) -> Option<&'a [u8]> {
+    *rest = rest.strip_prefix(&[tag])?;
+    let length = usize::try_from(decode_varint(rest).ok()?).ok()?;
+    rest.split_off(..length)
+}
+
+/// Returns the length of the whole `KeyValue` that `data` starts with. That of a tombstone has only a key.
+fn encoded_length(data: &[u8], is_tombstone: bool) -> Option<usize> {
+    let mut rest = data;
+    take_bytes(&mut rest, KEY_TAG)?;
+    if !is_tombstone {
+        for tag in NUMBER_TAGS {
+            rest = rest.strip_prefix(&[tag])?;
+            decode_varint(&mut rest).ok()?;
+        }
+        take_bytes(&mut rest, VALUE_TAG)?;
+        if let Some(lease) = rest.strip_prefix(&[LEASE_TAG]) {
+            rest = lease;
+            decode_varint(&mut rest).ok()?;
+        }
+    }
+    Some(data.len() - rest.len())
 }

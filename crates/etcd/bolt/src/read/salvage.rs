@@ -19,6 +19,7 @@ use super::{Error, Problem, truncated};
 use crate::format::{BRANCH, FREELIST, LEAF, META_PAGES, PAGE_SIZE};
 use crate::{Key, LayoutProblem, Meta, PageId};
 use bytes::Bytes;
+use indexmap::IndexSet;
 use std::ops::Range;
 
 /// What [`salvage`] reports. All that concerns the trees comes before the first row that they do not reach.
@@ -26,6 +27,14 @@ use std::ops::Range;
 pub enum Finding {
     /// A row whose key is intact.
     Row(FoundRow),
+    /// Consecutive overflow pages whose leaf has lost its first page, with their position in the file. They can hold
+    /// whole rows, but only the caller knows how those start and end. Like any unreached row, they may be stale.
+    Fragment {
+        /// The position in bytes.
+        offset: u64,
+        /// The pages.
+        bytes: Bytes,
+    },
     /// What is lost, and why.
     Loss(Lost, Error),
 }
@@ -95,25 +104,7 @@ pub async fn salvage<E>(
         }
         Err(error) => found(Finding::Loss(Lost::Buckets([None, None]), error)),
     }
-    for id in META_PAGES..file.is_taken.len() as u64 {
-        if !file.is_taken[id as usize]
-            && let Ok(mut node) = file.node(id).await?
-            && node.header.flags == LEAF
-        {
-            // A zeroed page may have been the first of a later node, which has overwritten the next ones too.
-            node.bytes.truncate(node.zeroed.first().map_or(usize::MAX, |zeroed| zeroed.start));
-            file.take(&node);
-            for (entry, is_whole) in node.entries().into_iter().flatten() {
-                match parse::bucket(&entry) {
-                    Some((_, inline)) => {
-                        inline.into_iter().for_each(|row| found(node.row(None, row, is_whole)))
-                    }
-                    None => found(node.row(None, entry, is_whole)),
-                }
-            }
-        }
-    }
-    Ok(())
+    file.search(&mut found).await
 }
 
 struct File<R> {
@@ -174,17 +165,18 @@ impl<E, R: AsyncFn(Range<u64>) -> Result<Bytes, E>> File<R> {
     /// Visits what the root leads to.
     async fn walk(&mut self, meta: Meta, found: &mut impl FnMut(Finding)) -> Result<(), E> {
         let mut pending: Vec<(PageId, Option<Key>, Bounds)> = vec![(meta.root, None, [None, None])];
+        // A node that does not fit its parent is not taken, so that the search finds it.
+        let mut visited = IndexSet::new();
         while let Some((id, bucket, bounds)) = pending.pop() {
-            let node = match usize::try_from(id).ok().and_then(|id| self.is_taken.get(id)) {
-                _ if !(META_PAGES..meta.pages).contains(&id) => {
+            let node = match () {
+                () if !(META_PAGES..meta.pages).contains(&id) => {
                     Err(Problem::Layout(LayoutProblem::OutOfBounds).at(id))
                 }
-                None => Err(truncated(meta, self.size)),
-                Some(true) => Err(Problem::Layout(LayoutProblem::MultipleReferences).at(id)),
-                Some(false) => self.node(id).await?.map_err(|problem| problem.at(id)),
+                () if id >= self.is_taken.len() as u64 => Err(truncated(meta, self.size)),
+                () if !visited.insert(id) => Err(Problem::Layout(LayoutProblem::MultipleReferences).at(id)),
+                () => self.node(id).await?.map_err(|problem| problem.at(id)),
             };
             let result = node.and_then(|node| {
-                self.take(&node);
                 match node.header.flags {
                     BRANCH => node.children(&bounds).map(|children| {
                         pending.extend(children.into_iter().map(|(id, bounds)| (id, bucket.clone(), bounds)));
@@ -194,10 +186,36 @@ impl<E, R: AsyncFn(Range<u64>) -> Result<Bytes, E>> File<R> {
                     }
                     flags => Err(Problem::WrongType(flags)),
                 }
+                .map(|()| self.take(&node))
                 .map_err(|problem| problem.at(id))
             });
             if let Err(error) = result {
                 found(Finding::Loss(Lost::of(&bucket, bounds), error));
+            }
+        }
+        Ok(())
+    }
+
+    /// Visits the pages that [`File::walk`] has not.
+    async fn search(&mut self, found: &mut impl FnMut(Finding)) -> Result<(), E> {
+        // The consecutive pages before `id` that have data, but belong to no node.
+        let mut fragment = Vec::new();
+        let (end, mut offset) = (self.is_taken.len() as u64, 0);
+        for id in META_PAGES..=end {
+            let node =
+                if id == end || self.is_taken[id as usize] { None } else { Some(self.node(id).await?) };
+            let is_orphan = matches!(node, Some(Err(problem)) if problem != Problem::Zeroed);
+            if !fragment.is_empty() && (!is_orphan || fragment.len() as u64 >= MAX_NODE) {
+                found(Finding::Fragment { offset, bytes: std::mem::take(&mut fragment).into() });
+            }
+            if is_orphan {
+                offset = id * self.page_size - fragment.len() as u64;
+                fragment.extend_from_slice(&self.page(id).await?);
+            } else if let Some(Ok(mut node)) = node {
+                // A zeroed page may have been the first of a later node, which has overwritten the next ones too.
+                node.bytes.truncate(node.zeroed.first().map_or(usize::MAX, |zeroed| zeroed.start));
+                self.take(&node);
+                node.unreached_rows().for_each(&mut *found);
             }
         }
         Ok(())
@@ -214,10 +232,6 @@ impl<E, R: AsyncFn(Range<u64>) -> Result<Bytes, E>> File<R> {
     ) -> Result<Vec<(PageId, Option<Key>, Bounds)>, Problem> {
         let (id, entries, mut roots) = (node.header.id, node.entries(), Vec::new());
         if !entries.iter().flatten().all(|(entry, _)| is_within(bounds, &entry.key)) {
-            // The parent is wrong about this page, so its rows count as not reached.
-            for (entry, is_whole) in entries.into_iter().flatten() {
-                found(node.row(None, entry, is_whole));
-            }
             return Err(Problem::Layout(LayoutProblem::KeyOrder));
         }
         let cause = |i: usize| match node.zeroed.first() {
@@ -280,6 +294,15 @@ impl Node {
         // One gap stands for all the elements from the first invalid one.
         entries.resize_with(usize::from(self.header.count).min(entries.len() + 1), || None);
         entries
+    }
+
+    /// Returns the rows of a leaf that no tree reaches, including those of its inline buckets.
+    fn unreached_rows(&self) -> impl Iterator<Item = Finding> {
+        let entries = if self.header.flags == LEAF { self.entries() } else { Vec::new() };
+        entries.into_iter().flatten().flat_map(move |(entry, is_whole)| {
+            let rows = parse::bucket(&entry).map_or_else(|| vec![entry], |(_, inline)| inline);
+            rows.into_iter().map(move |row| self.row(None, row, is_whole))
+        })
     }
 
     /// Returns the children of a branch, each with the bounds of its keys.
