@@ -45,10 +45,11 @@ async function choose(app: App, name: string) {
 
 test("snapshot", async ({ browser, open }) => {
   const file = path("large.db");
-  const summary = await measure("1 GB snapshot: etcdscope inspect", [10, 500], "inspect", file, "--format", "json");
+  const summary = await measure("1 GB snapshot: status", [10, 500], "snapshot", "status", file, "-o", "json");
   const { keys, rows, checksum } = JSON.parse(summary);
   expect(checksum).toBe("valid");
   row("1 GB snapshot: rows", rows);
+  expect(await measure("1 GB snapshot: verify", [15, 500], "snapshot", "verify", file)).toContain("is good");
 
   const app = await open({ realTime: true, view: "storage" });
   const tabPeak = await tabs(browser);
@@ -72,10 +73,21 @@ test("snapshot: commands", async () => {
     "kubectl get ns",
   );
   expect(list).toContain("shop-1000 ");
-  await measure(`${name}: export a namespace`, [10], "inspect", monday, "-n", "shop-7", "--export", path("shop"));
+  await measure(
+    `${name}: export a namespace`,
+    [10],
+    "snapshot",
+    "export",
+    monday,
+    "-n",
+    "shop-7",
+    "--dir",
+    path("shop"),
+  );
+  // Unlike `snapshot diff`, this exits with 0 when there are differences.
   const changes = await measure(`${name}: compare two`, [30, 700], "inspect", monday, "--compare", path("tuesday.db"));
   expect(changes).toContain("deleted    Namespace shop-100 ");
-  await measure(`${name}: check every value`, [30], "inspect", monday, "--check-values");
+  await measure(`${name}: check every value`, [30], "snapshot", "usage", monday);
 });
 
 test("snapshot: kubectl in the page", async ({ browser, open }) => {

@@ -2,6 +2,7 @@
 # Records a database file of upstream etcd as DIR/NAME.db.gz, and what etcd reports about it as DIR/NAME.json.
 #
 #     record.sh kubernetes DIR [KEYS]    a cluster with KEYS live keys, 400 by default
+#     record.sh salvage DIR              a cluster whose free pages still have objects that were deleted and compacted
 #     record.sh etcd-3.5 DIR PROGRAM     that etcd program alone, with 10,000 keys; likewise any other version
 set -euo pipefail
 name=$1 out=$(realpath "$2")
@@ -58,6 +59,24 @@ EOF
   describe etcdctl snapshot save db >facts.json
 }
 
+# Gives the namespace shop values of several pages, and deletions before and after a compaction.
+salvage() {
+  set -euo pipefail
+  configmap() { kubectl create configmap "$1" -n shop --from-literal="data=$(seq "$2")"; }
+  kubectl create namespace shop
+  for i in $(seq 12); do configmap "compacted-$i" 400; done
+  configmap large 4000
+  for i in $(seq 8); do configmap "kept-$i" $((i * 150)); done
+  configmap deleted 700
+  configmap changed 900
+  kubectl delete configmap -n shop $(seq -f compacted-%g 12)
+  etcdctl compaction --physical "$(etcdctl endpoint status -w fields | sed -n 's/^"Revision" : //p')"
+  kubectl delete configmap deleted -n shop
+  kubectl label configmap changed -n shop version=2
+  kill -STOP "$(pidof kube-apiserver)"
+  describe etcdctl snapshot save db >facts.json
+}
+
 # Runs one transaction for every hundred lines of input.
 transactions() { split -l 100 --filter='(echo; cat; echo; echo) | etcdctl txn >/dev/null'; }
 
@@ -67,6 +86,8 @@ if [ "$name" = kubernetes ]; then
   go run ./cmd/playground -c "$(declare -f describe kubernetes); kubernetes ${3:-400} >/dev/null; tar c db facts.json *.yaml" | tar x -C "$work"
   cp "$work"/*.yaml "$out"
   go run snapshots/zip.go <"$work/db" >"$out/$name.db.zip"
+elif [ "$name" = salvage ]; then
+  go run ./cmd/playground -c "$(declare -f describe salvage); salvage >/dev/null; tar c db facts.json" | tar x -C "$work"
 else
   export PATH=${ORACLE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/etcdscope/oracle}/bin:$PATH ETCDCTL_ENDPOINTS=127.0.0.1:42379
   "$3" --data-dir "$work/data" --listen-peer-urls http://127.0.0.1:42380 \
@@ -83,4 +104,4 @@ else
   describe "${copy[@]}" "$work/db" >"$work/facts.json"
 fi
 gzip -9n <"$work/db" >"$out/$name.db.gz"
-cp "$work/facts.json" "$out/$name.json"
+[ "$name" = salvage ] || cp "$work/facts.json" "$out/$name.json"

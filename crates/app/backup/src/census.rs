@@ -9,7 +9,7 @@ use apimachinery::catalog;
 use indexmap::IndexMap;
 use inspect::database::{Group, IndexedRow};
 use inspect::snapshot::Decrypter;
-use protocol::backup::{Census, Failure, KeyUse, KeyVerdict, ResourceVersions, ValueError};
+use protocol::backup::{Census, Failure, Identity, KeyUse, KeyVerdict, ResourceVersions, ValueError};
 use std::collections::BTreeMap;
 use wire::mvccpb::KeyValue;
 
@@ -87,6 +87,34 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
     let verdicts = verdicts(&census);
     census.encryption.iter_mut().zip(verdicts).for_each(|(used, verdict)| used.verdict = verdict);
     census
+}
+
+/// How one live value is stored.
+pub struct StoredForm {
+    /// What it is.
+    pub object: Identity,
+    /// As in [`KeyUse::prefix`].
+    pub prefix: String,
+    /// As in [`KeyUse::key_id`].
+    pub key_id: String,
+    /// The stored version; `None` if the value is not an object that can be read.
+    pub version: Option<String>,
+}
+
+/// Passes each selected live value to `report`, in no particular order. Those whose rows cannot be read are skipped;
+/// they are among [`Census::failures`].
+pub async fn stored_forms(state: &State<'_>, selection: &Selection, report: &mut dyn FnMut(StoredForm)) {
+    let rows = Vec::from_iter(state.entries(selection).filter_map(|entry| entry.live()));
+    let mut describe = |_, kv: Result<KeyValue, ValueError>| {
+        let Ok(kv) = kv else { return };
+        report(StoredForm {
+            object: state.identity(&kv.key),
+            prefix: state.decrypter.prefix(&kv).map(|prefix| prefix.text).unwrap_or_default(),
+            key_id: encryption::layout(&kv.value, None).key_id.unwrap_or_default(),
+            version: state.decrypter.check(&kv).ok().map(|gvk| gvk.version),
+        });
+    };
+    state.backup.visit(&rows, &mut describe).await;
 }
 
 /// Reports whether a key tells its resource's name, as that of a built-in or a custom resource does. That of a removed

@@ -57,7 +57,8 @@ pub async fn compare(
     let [_, new] = states;
     let mut pairs = differing(states, selection).await;
     let all = pairs.len();
-    pairs.retain(|pair| !selection.resources.is_empty() || !FOLDED.contains(&&*new.group(pair.key).resource));
+    let is_specific = !selection.resources.is_empty() || !selection.keys.is_empty();
+    pairs.retain(|pair| is_specific || !FOLDED.contains(&&*new.group(pair.key).resource));
     pairs.sort_by_cached_key(|pair| match new.group(pair.key) {
         group if *group.resource == *b"namespaces" => (group.name, false),
         group => (group.namespace, true),

@@ -22,7 +22,7 @@ mod startup;
 mod state;
 mod verify;
 
-pub use census::census;
+pub use census::{StoredForm, census, stored_forms};
 pub use compare::{Secrets, compare};
 pub use copy::{ClusterCopy, CopyOptions};
 pub use export::{Form, Manifest, Objects, export, old_object};

@@ -37,16 +37,27 @@ pub struct Selection {
     pub namespaces: Vec<String>,
     /// As in [`Identity::resource`]; see [`State::resources_named`].
     pub resources: Vec<String>,
+    /// Single objects, each by its resource and its name.
+    pub names: Vec<(String, String)>,
+    /// Whole keys.
+    pub keys: Vec<Vec<u8>>,
+    /// Whether `namespaces` lets the objects pass that are in none, other than Namespaces, as kubectl's `-n` does.
+    pub keeps_cluster_scoped: bool,
 }
 
 impl Selection {
-    /// Reports whether the namespaces and the resources select a key.
+    /// Reports whether the namespaces, the resources and the names select a key.
     pub(crate) fn includes(&self, group: &Group) -> bool {
         let namespace = if *group.resource == *b"namespaces" { group.name } else { group.namespace };
         let allows = |names: &[String], own: &[u8]| {
             names.is_empty() || names.iter().any(|name| name.as_bytes() == own)
         };
-        allows(&self.namespaces, namespace) && allows(&self.resources, &group.resource)
+        let is_named = |(resource, name): &(String, String)| {
+            *resource.as_bytes() == *group.resource && name.as_bytes() == group.name
+        };
+        (allows(&self.namespaces, namespace) || self.keeps_cluster_scoped && namespace.is_empty())
+            && allows(&self.resources, &group.resource)
+            && (self.names.is_empty() || self.names.iter().any(is_named))
     }
 }
 
@@ -99,7 +110,10 @@ impl<'a> State<'a> {
 
     /// Iterates in key order over the selected keys, both live and deleted.
     pub fn entries(&self, selection: &Selection) -> impl Iterator<Item = Entry<'a>> {
-        let is_selected = move |history: &History| selection.includes(&self.group(history.key));
+        let is_selected = move |History { key, .. }: &History| {
+            (selection.keys.is_empty() || selection.keys.iter().any(|own| own == key))
+                && selection.includes(&self.group(key))
+        };
         let all = self.backup.snapshot.model.index().histories(&selection.prefix);
         all.filter(is_selected).filter_map(|history| self.entry(history))
     }

@@ -414,27 +414,19 @@ impl World {
     /// Runs a script in a new terminal. `print` receives standard output and standard error in the order
     /// written.
     pub fn run_script(&self, text: &str, print: impl Fn(&[u8]) + 'static) -> ScriptStatus {
-        self.run_script_with(text, shell::Input::empty(), print, || ())
+        let print = Rc::new(print);
+        let [stdout, stderr] =
+            [print.clone(), print].map(|print| shell::Output::sink(move |data| print(data)));
+        self.run_script_with(text, shell::Io { stdin: shell::Input::empty(), stdout, stderr }, || ())
     }
 
-    /// Runs like [`World::run_script`] with this standard input, and calls `observe` after every event.
-    pub fn run_script_with(
-        &self,
-        text: &str,
-        stdin: shell::Input,
-        print: impl Fn(&[u8]) + 'static,
-        observe: impl Fn(),
-    ) -> ScriptStatus {
-        let emit = move |e: SessionEvent| {
-            if let SessionEvent::Output(d) = e {
-                print(&d);
-            }
-        };
-        let session = self.terminal(None, Rc::new(NoHost), emit);
+    /// Runs like [`World::run_script`] with these standard streams, and calls `observe` after every event.
+    pub fn run_script_with(&self, text: &str, io: shell::Io, observe: impl Fn()) -> ScriptStatus {
+        let session = self.terminal(None, Rc::new(NoHost), |_| ());
         let done: Rc<Cell<Option<i32>>> = Rc::default();
         let (d, text) = (done.clone(), text.to_owned());
         self.sim.process("terminal").spawn(async move {
-            let status = session.script_with_input(&text, stdin).await;
+            let status = session.script_with(&text, io).await;
             d.set(Some(status));
         });
         let deadline = self.sim.now() + SCRIPT_TIMEOUT;

@@ -1,11 +1,12 @@
 //! The flags that configure a new cluster.
 
 use crate::output::report;
-use crate::snapshot_file::{self, SnapshotFile, now};
+use crate::snapshot_file::{SnapshotFile, now};
 use backup::{CopyOptions, Settings};
 use clap::builder::ArgPredicate::IsPresent;
 use cluster::World;
 use i18n::{Lang, T};
+use inspect::snapshot::Decrypter;
 use protocol::{Config, Profile, Topology};
 
 #[derive(clap::Args)]
@@ -64,10 +65,6 @@ pub struct ClusterFlags {
 
 impl ClusterFlags {
     pub fn config(&self) -> Result<Config, String> {
-        let read = |path: &String| {
-            let bytes = std::fs::read(path).map_err(|e| format!("{path}: {e}"))?;
-            String::from_utf8(bytes).map_err(|_| format!("{path}: not UTF-8 text"))
-        };
         let config = Config {
             seed: self.seed,
             members: self.members,
@@ -78,7 +75,7 @@ impl ClusterFlags {
             nodes: self.nodes,
             hollow: self.kubelet == "hollow",
             controllers: self.controllers == "on",
-            encryption: self.encryption_config.as_ref().map(read).transpose()?,
+            encryption: self.encryption_config.as_deref().map(read_text).transpose()?,
             apiserver_flags: self.apiserver_flags.clone().unwrap_or_default(),
             etcd_flags: self.etcd_flags.clone().unwrap_or_default(),
             leader_elect: self.leader_elect,
@@ -94,7 +91,11 @@ impl ClusterFlags {
     /// settings that are not modelled. `prepare` runs before its first event.
     pub fn start(&self, config: Config, prepare: impl FnOnce(&World)) -> Result<World, String> {
         let (world, copy) = match &self.snapshot {
-            Some(path) => self.boot_on_copy(path, config).map(|(world, copy)| (world, Some(copy)))?,
+            Some(path) => {
+                let (world, name, settings) =
+                    boot_on_copy(path, self.revision, self.encryption_config.as_deref(), config)?;
+                (world, Some((name, settings)))
+            }
             None => (World::boot(config, None)?, None),
         };
         warn_of_settings(&world);
@@ -109,32 +110,40 @@ impl ClusterFlags {
         lines.chain(i18n::backup::startup_writes(t, &startup)).chain(gaps).for_each(|line| report(&line));
         Ok(world)
     }
+}
 
-    /// Returns the cluster, what to call the file, and what is known of the copy.
-    fn boot_on_copy(&self, path: &str, config: Config) -> Result<(World, (String, Settings)), String> {
-        let decrypter = snapshot_file::decrypter(self.encryption_config.as_deref())?;
-        let file = SnapshotFile::open(path)?;
-        file.verify();
-        file.verify_rows();
-        crate::progress::show_now("Copying the keys");
-        let options = CopyOptions {
-            namespace: None,
-            is_rehearsal: config.kube && (config.controllers || config.nodes > 0),
-            encryption: config.encryption.clone(),
-        };
-        let copy = now(file.state(self.revision, &decrypter)?.copy(&options));
-        let copy = copy.map_err(|e| format!("{}: {e}", file.name))?;
-        drop(file.backup);
-        let wants_kubernetes = config.kube;
-        let world = copy.boot(config)?;
-        if wants_kubernetes && !world.config().kube {
-            return Err(format!(
-                "{}: it has no Kubernetes cluster; to run only etcd on it, add --world etcd",
-                file.name
-            ));
-        }
-        Ok((world, (file.name, copy.settings)))
+/// Boots a cluster on a copy of a snapshot's revision, by default the latest. `keys` is the path of its
+/// EncryptionConfiguration. Returns the cluster, what to call the file, and what is known of the copy.
+pub fn boot_on_copy(
+    path: &str,
+    revision: Option<i64>,
+    keys: Option<&str>,
+    config: Config,
+) -> Result<(World, String, Settings), String> {
+    let encryption = config.encryption.clone().map(Ok).or_else(|| keys.map(read_text)).transpose()?;
+    let decrypter = Decrypter::new(encryption.as_deref().unwrap_or_default());
+    let decrypter = decrypter.map_err(|e| format!("{}: {e}", keys.unwrap_or_default()))?;
+    let file = SnapshotFile::open(path)?;
+    crate::progress::show_now("Copying the keys");
+    let is_rehearsal = config.kube && (config.controllers || config.nodes > 0);
+    let options = CopyOptions { namespace: None, is_rehearsal, encryption };
+    let copy = now(file.state(revision, &decrypter)?.copy(&options));
+    let copy = copy.map_err(|e| format!("{}: {e}", file.name))?;
+    drop(file.backup);
+    let wants_kubernetes = config.kube;
+    let world = copy.boot(config)?;
+    if wants_kubernetes && !world.config().kube {
+        return Err(format!(
+            "{}: it has no Kubernetes cluster; to run only etcd on it, add --world etcd to `run` or `serve`",
+            file.name
+        ));
     }
+    Ok((world, file.name, copy.settings))
+}
+
+fn read_text(path: &str) -> Result<String, String> {
+    let bytes = std::fs::read(path).map_err(|e| format!("{path}: {e}"))?;
+    String::from_utf8(bytes).map_err(|_| format!("{path}: not UTF-8 text"))
 }
 
 /// Reports each setting that has no effect, including those that are later added to a manifest.

@@ -1,40 +1,22 @@
-//! `etcdscope inspect`: summarizes a snapshot or a member's database file, and lists, exports or compares its objects.
+//! `etcdscope inspect`: the flags of earlier versions, translated to the commands of `etcdscope snapshot`.
+//!
+//! Scripts rely on its flags, formats and exit statuses. Nothing is added to it.
 
-mod check;
-mod compare;
-mod export;
-mod list;
-mod summary;
-mod table;
-
-use crate::output::{print, report};
-use crate::snapshot_file::{self, Failure, SnapshotFile, now};
-use apimachinery::json::Json;
-use backup::{Objects, Selection, State};
-use inspect::snapshot::Decrypter;
+use crate::output::report;
+use crate::snapshot::select::Select;
+use crate::snapshot::{Format, Input, Output, Printer, Reading, diff, export, get, list, status, usage};
+use crate::snapshot_file::Failure;
 use std::path::PathBuf;
 
-const EXAMPLES: &str = "\
-Examples:
-  # Find out what fills it
-  etcdscope inspect backup.db
-
-  # List a namespace's keys, and write its objects as YAML to apply
-  etcdscope inspect backup.db --namespace shop
-  etcdscope inspect backup.db --namespace shop --export shop --encryption-config enc.yaml
-
-  # See what has changed
-  etcdscope inspect monday.db --compare tuesday.db
-
-  # Find out whether an encryption key or a stored version is still in use
-  etcdscope inspect backup.db --check-values --encryption-config enc.yaml";
+const SUCCESSOR: &str =
+    "This command is kept for existing scripts. `etcdscope snapshot` does all of it, and more.";
 
 /// The options that choose several keys, or say what to do with them.
 const MANY_KEYS: [&str; 8] =
     ["list", "prefix", "namespaces", "resources", "deleted", "export", "compare", "compare_revision"];
 
 #[derive(clap::Args)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = SUCCESSOR)]
 #[command(group(clap::ArgGroup::new("state").args(MANY_KEYS).arg("key").multiple(true)))]
 #[command(group(clap::ArgGroup::new("values").args(MANY_KEYS).args(["key", "check_values"]).multiple(true)))]
 #[command(group(clap::ArgGroup::new("comparison").args(["compare", "compare_revision"]).multiple(true)))]
@@ -98,146 +80,69 @@ pub struct Options {
 }
 
 impl Options {
-    /// Fails if no state knows one of the resources or namespaces.
-    fn selection(&self, states: &[&State]) -> Result<Selection, Failure> {
-        let mut resources = Vec::new();
-        for name in &self.resources {
-            let found: Vec<_> = states.iter().flat_map(|state| now(state.resources_named(name))).collect();
-            if found.is_empty() {
-                return Err(Failure::Data(format!("the snapshot doesn't have a resource type {name:?}")));
-            }
-            resources.extend(found);
-        }
-        // A single namespace without keys gives an empty result, which says more.
-        for name in self.namespaces.iter().filter(|_| self.namespaces.len() > 1) {
-            let own = Selection { namespaces: vec![name.clone()], ..Selection::default() };
-            if states.iter().all(|state| state.entries(&own).next().is_none()) {
-                return Err(Failure::Data(format!("the snapshot doesn't have a namespace {name:?}")));
-            }
-        }
-        let prefix = self.prefix.clone().unwrap_or_default().into_bytes();
-        Ok(Selection { prefix, namespaces: self.namespaces.clone(), resources })
-    }
-
     fn selects_keys(&self) -> bool {
         self.list || self.deleted || self.prefix.is_some() || self.namespaces.len() + self.resources.len() > 0
-    }
-
-    /// Formats a result in the chosen format.
-    fn format<T: serde::Serialize>(&self, result: &T, table: impl FnOnce(&T) -> String) -> String {
-        let json = || serde_json::to_string_pretty(result).expect("a result has only strings and numbers");
-        match self.format {
-            Some(Format::Table) | None => table(result),
-            Some(Format::Json) => json() + "\n",
-            Some(Format::Yaml) => apimachinery::yaml::from_json(
-                &Json::parse(json().as_bytes()).expect("serde_json writes JSON"),
-            ),
-        }
-    }
-}
-
-#[derive(clap::ValueEnum, Clone, Copy, PartialEq, Eq)]
-enum Format {
-    Table,
-    Json,
-    Yaml,
-}
-
-/// What the command prints.
-struct Output {
-    text: String,
-    /// Why that is not the whole result, if it is not.
-    shortfall: Option<String>,
-}
-
-impl From<String> for Output {
-    fn from(text: String) -> Output {
-        Output { text, shortfall: None }
     }
 }
 
 /// Returns the exit status: 0, or 1 for a problem with the database's contents.
-pub fn run(options: &Options) -> Result<i32, String> {
-    match inspect(options) {
-        Ok(is_sound) => Ok((!is_sound).into()),
+pub fn run(options: Options) -> Result<i32, String> {
+    // The summary lists a row without a key, but nothing that goes by keys would notice it.
+    let goes_by_keys = options.selects_keys() || options.check_values || options.export.is_some();
+    let goes_by_keys = goes_by_keys || options.compare.is_some() || options.compare_revision.is_some();
+    match translate(options).and_then(|output| output.print().map(|()| output)) {
+        Ok(Output { shortfall, flaws, .. }) => {
+            Ok((shortfall.is_some() || flaws.has_wrong_checksum || flaws.has_keyless_rows && goes_by_keys)
+                .into())
+        }
         Err(Failure::Input(error)) => Err(error),
-        Err(Failure::Data(error)) => {
-            report(&error);
+        Err(failure) => {
+            report(&String::from(failure));
             Ok(1)
         }
     }
 }
 
-/// Prints the result. Returns whether it is complete and the files are intact.
-fn inspect(options: &Options) -> Result<bool, Failure> {
-    let decrypter = snapshot_file::decrypter(options.encryption_config.as_deref())?;
-    options.export.iter().try_for_each(|directory| export::check_directory(directory))?;
-    if options.file == "-" && options.compare.as_deref() == Some("-") {
-        return Err(Failure::Input("only one of the two files can be standard input".into()));
+/// Runs the command of `etcdscope snapshot` that the flags stand for.
+fn translate(options: Options) -> Result<Output, Failure> {
+    let selects_keys = options.selects_keys();
+    let Options { file, encryption_config, revision, deleted, format, as_stored, show_secrets, .. } = options;
+    let input = Input { file, encryption_config };
+    let select = Select {
+        namespaces: options.namespaces,
+        prefix: options.prefix,
+        keys: Vec::from_iter(options.key),
+        inspected: Some(options.resources),
+        ..Select::default()
+    };
+    let reading = Reading { revision, deleted, salvage: false };
+    let printer = Printer { output: format.unwrap_or(Format::Table) };
+    let other = (options.compare.is_some() || options.compare_revision.is_some()).then_some(diff::Other {
+        file: options.compare,
+        revision: options.compare_revision,
+        can_be_earlier: true,
+    });
+    match (options.export, other) {
+        _ if !select.keys.is_empty() => {
+            let output = get::ObjectFormat::Plain(format.unwrap_or(Format::Yaml));
+            get::run(&get::Options { input, select, reading, output })
+        }
+        _ if options.check_values => usage::run(&usage::Options { input, select, printer, objects: false }),
+        (Some(dir), other) => {
+            let missing_from = None;
+            export::run(&export::Options {
+                input,
+                select,
+                reading,
+                printer,
+                dir,
+                as_stored,
+                missing_from,
+                other,
+            })
+        }
+        (None, Some(other)) => diff::show(&input, revision, &other, &select, show_secrets, &printer),
+        _ if selects_keys => list::run(&list::Options { input, select, reading, printer }),
+        _ => status::run(&status::Options { input, printer }),
     }
-    let file = SnapshotFile::open(&options.file)?;
-    let other = options.compare.as_deref().map(SnapshotFile::open).transpose()?;
-    let output = match (&options.key, &options.export) {
-        (Some(key), _) => value(options, &file, key, &decrypter)?,
-        _ if options.check_values => check::run(options, &file, &decrypter),
-        _ if other.is_some() || options.compare_revision.is_some() => {
-            compare::run(options, [&file, other.as_ref().unwrap_or(&file)], &decrypter)?
-        }
-        (_, Some(directory)) => {
-            let state = file.state(options.revision, &decrypter)?;
-            let selection = options.selection(&[&state])?;
-            let objects = Objects::selected(&state, &selection, options.deleted);
-            let others = state.entries(&selection).count() - objects.entries.len();
-            if objects.is_empty() {
-                return Err(Failure::Data(list::nothing_found(options, &state, others)));
-            }
-            match (others, options.deleted) {
-                (0, _) => {}
-                (_, false) => {
-                    report(&format!("{others} of the matching keys had been deleted; see --deleted"))
-                }
-                // The snapshot may be from the middle of a namespace's deletion.
-                (_, true) => report(&format!(
-                    "{others} of the matching keys were not deleted, or not yet; --revision exports an earlier state"
-                )),
-            }
-            export::run(options, &state, &objects, directory)?
-        }
-        _ if options.selects_keys() => list::run(options, &file.state(options.revision, &decrypter)?)?,
-        _ => options.format(&summary::Summary::new(&file.backup.snapshot), table::summary).into(),
-    };
-    print(&output.text).map_err(Failure::Input)?;
-    output.shortfall.iter().for_each(|reason| report(reason));
-    // The summary lists a row without a key, but nothing that goes by keys would notice it.
-    let goes_by_keys = options.selects_keys() || options.check_values || options.export.is_some();
-    let goes_by_keys = goes_by_keys || other.is_some() || options.compare_revision.is_some();
-    let verify = |file: &SnapshotFile| file.verify() & (!goes_by_keys || file.verify_rows());
-    Ok(verify(&file) & other.as_ref().is_none_or(verify) && output.shortfall.is_none())
-}
-
-/// Decodes one key. Its revisions are listed even if it has no readable value.
-fn value(
-    options: &Options,
-    file: &SnapshotFile,
-    key: &str,
-    decrypter: &Decrypter,
-) -> Result<Output, Failure> {
-    let snapshot = &file.backup.snapshot;
-    let history =
-        snapshot.model.index().history(key.as_bytes()).filter(|_| options.format == Some(Format::Table));
-    let history = history.map(table::history);
-    let decode = || {
-        let (_, row) = snapshot.find(key.as_bytes(), options.revision).map_err(|e| e.to_string())?;
-        let kv = now(file.backup.read(row)).map_err(|e| e.to_string())?;
-        let object = decrypter.object(&kv).map_err(|e| e.to_string())?;
-        decrypter.warning(&kv).iter().for_each(|warning| report(&format!("{key}: warning: {warning}")));
-        Ok::<_, String>(object)
-    };
-    Ok(match (decode(), history) {
-        (Ok(object), _) if options.format == Some(Format::Json) => (object.pretty("    ") + "\n").into(),
-        (Ok(object), None) => apimachinery::yaml::from_json(&object).into(),
-        (Ok(object), Some(history)) => (history + "\n" + &apimachinery::yaml::from_json(&object)).into(),
-        (Err(error), Some(text)) => Output { text, shortfall: Some(format!("{key}: {error}")) },
-        (Err(error), None) => return Err(Failure::Data(format!("{key}: {error}"))),
-    })
 }

@@ -11,6 +11,7 @@ mod progress;
 mod run;
 mod serve;
 mod size;
+mod snapshot;
 mod snapshot_file;
 mod source;
 mod zip;
@@ -22,13 +23,13 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 const EXAMPLES: &str = "\
 Examples:
-  etcdscope run                        Open a prompt in a new cluster
-  etcdscope run -c 'kubectl get ns'    Run one command in a new cluster
-  etcdscope serve --dir cluster        Serve a cluster for your own kubectl
-  etcdscope inspect snapshot.db        Find out what fills a snapshot
-  etcdscope run --snapshot backup.db   Run kubectl against a snapshot
-  etcdscope size --nodes 100           Project the growth of the database
-  etcdscope grade results.zip          Grade the results of a class";
+  etcdscope run                         Open a prompt in a new cluster
+  etcdscope run -c 'kubectl get ns'     Run one command in a new cluster
+  etcdscope serve --dir cluster         Serve a cluster for your own kubectl
+  etcdscope snapshot verify backup.db   Check a backup of a real cluster
+  etcdscope snapshot --help             Get objects back from a backup
+  etcdscope size --nodes 100            Project the growth of the database
+  etcdscope grade results.zip           Grade the results of a class";
 
 const COMPLETION_EXAMPLES: &str = "\
 Examples:
@@ -56,7 +57,11 @@ enum Command {
     Lesson(lessons::Command),
     /// Replay a directory or zip archive of lesson results and write a table of grades
     Grade(grade::Options),
+    /// Verify a backup of a real cluster, and get, export or compare its objects
+    #[command(subcommand, after_help = snapshot::EXAMPLES)]
+    Snapshot(Box<snapshot::Command>),
     /// Summarize an etcd snapshot, and list, export or compare its objects
+    #[command(hide = true)]
     Inspect(Box<inspect::Options>),
     /// Measure a cluster under load and project the growth of its database
     Size(Box<size::Options>),
@@ -89,7 +94,8 @@ fn run(cli: Cli) -> Result<i32, String> {
         Some(Command::Replay(options)) => serve::replay::run(&options),
         Some(Command::Lesson(command)) => lessons::run(command),
         Some(Command::Grade(options)) => grade::run(&options).map(|()| 0),
-        Some(Command::Inspect(options)) => inspect::run(&options),
+        Some(Command::Inspect(options)) => inspect::run(*options),
+        Some(Command::Snapshot(command)) => snapshot::run(&command),
         Some(Command::Size(options)) => size::run(&options).map(|()| 0),
         Some(Command::Completion { shell }) => {
             // The generator panics at a closed pipe.

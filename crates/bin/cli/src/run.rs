@@ -9,9 +9,9 @@ use crate::cluster_flags::ClusterFlags;
 use crate::output::{Reports, print_raw, report};
 use crate::progress;
 use cluster::{ScriptStatus, World};
-use file_hints::FileHints;
-use files::HostFiles;
-use shell::Input;
+pub use file_hints::FileHints;
+pub use files::HostFiles;
+use shell::{Input, Io, Output};
 use std::io::{BufRead, IsTerminal, Read, stderr, stdin, stdout};
 use std::path::PathBuf;
 use std::time::Duration;
@@ -102,7 +102,16 @@ pub fn run(options: Options) -> Result<i32, String> {
     let world = world?;
     let hints = FileHints::watch(world.files(), files.copy_into(&world)?);
     let status = match script {
-        Some(text) => run_script(&world, &text, &options, &hints),
+        Some(text) => {
+            let stdin = if options.command.is_empty() { Input::empty() } else { host_input() };
+            let io = Io { stdin, stdout: Output::sink(print_raw), stderr: Output::sink(print_raw) };
+            let status = run_script(&world, &text, io);
+            // The log of a script without `--file` must not depend on the host's files.
+            if !options.command.is_empty() || !options.files.is_empty() || stderr().is_terminal() {
+                hints.report(&text);
+            }
+            status
+        }
         None => {
             // What a person types cannot be run again with another path.
             options.reports.check_writable()?;
@@ -113,26 +122,27 @@ pub fn run(options: Options) -> Result<i32, String> {
     status
 }
 
-fn run_script(world: &World, text: &str, options: &Options, hints: &FileHints) -> Result<i32, String> {
+/// Runs a script to its end, and returns its exit status.
+pub fn run_script(world: &World, text: &str, io: Io) -> Result<i32, String> {
     let start = world.sim().now();
     let describe = || {
         let elapsed = Duration::from_secs((world.sim().now() - start).as_secs());
         let elapsed = gocompat::time::format_std_duration(elapsed);
         format!("Running: {elapsed} of virtual time, revision {}", world.revision())
     };
-    let input = if options.command.is_empty() { Input::empty() } else { Input::from_fn(read_line) };
-    let outcome = world.run_script_with(text, input, print_raw, || progress::show(describe));
+    let outcome = world.run_script_with(text, io, || progress::show(describe));
     progress::clear();
-    // The log of a script without `--file` must not depend on the host's files.
-    if !options.command.is_empty() || !options.files.is_empty() || stderr().is_terminal() {
-        hints.report(text);
-    }
     match outcome {
         ScriptStatus::Exited(s) => Ok(s),
         ScriptStatus::StillRunning => {
             Err("the script was still running after three days of virtual time".to_owned())
         }
     }
+}
+
+/// Returns the program's own standard input, for a script.
+pub fn host_input() -> Input {
+    Input::from_fn(read_line)
 }
 
 /// Reads standard input by lines, so that a run does not depend on when the data arrives. Virtual time waits meanwhile.

@@ -5,20 +5,58 @@ use crate::progress;
 use crate::source::{self, Source};
 use backup::{Backup, OpenError, State};
 use futures::FutureExt;
-use inspect::snapshot::{Decrypter, LookupError};
+use inspect::snapshot::{self, Decrypter, LookupError, Salvage};
 use protocol::snapshot::Checksum;
+use std::ops::RangeInclusive;
+
+/// What to do about a file whose pages cannot be read.
+pub const SALVAGE_HINT: &str =
+    "To get what is left of it, use `etcdscope snapshot list` or `export` with --salvage";
+/// The most damaged pages, ranges of revisions or keys that are named.
+const MAX_NAMED: usize = 10;
 
 /// Why a command failed.
 pub enum Failure {
-    /// A file cannot be read or written, or the configuration is invalid.
+    /// A file cannot be read or written, or the arguments or the configuration are invalid.
     Input(String),
-    /// The database is damaged, or does not have what was asked for.
+    /// The file is something other than an etcd database, and need not be damaged.
+    OtherFormat(String),
+    /// The file is damaged, truncated, empty or unrecognizable. Some of its rows may remain if it `has_pages`.
+    Unreadable { name: String, error: String, has_pages: bool },
+    /// The database does not have what was requested.
     Data(String),
 }
 
 impl From<Failure> for String {
-    fn from((Failure::Input(message) | Failure::Data(message)): Failure) -> String {
-        message
+    fn from(failure: Failure) -> String {
+        match failure {
+            Failure::Input(message) | Failure::OtherFormat(message) | Failure::Data(message) => message,
+            Failure::Unreadable { name, error, has_pages: true } => {
+                format!("{name}: {error}\n{SALVAGE_HINT}")
+            }
+            Failure::Unreadable { name, error, .. } => format!("{name}: {error}"),
+        }
+    }
+}
+
+/// The damage of an open file that can make a result wrong.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct Flaws {
+    pub has_wrong_checksum: bool,
+    /// Whether some rows are so damaged that their keys are unknown.
+    pub has_keyless_rows: bool,
+    /// Whether a page is invalid, missing or zeroed.
+    pub has_damaged_pages: bool,
+}
+
+impl Flaws {
+    /// Returns the flaws of either of two files.
+    pub fn or(self, other: Flaws) -> Flaws {
+        Flaws {
+            has_wrong_checksum: self.has_wrong_checksum || other.has_wrong_checksum,
+            has_keyless_rows: self.has_keyless_rows || other.has_keyless_rows,
+            has_damaged_pages: self.has_damaged_pages || other.has_damaged_pages,
+        }
     }
 }
 
@@ -32,50 +70,87 @@ pub struct SnapshotFile {
     /// What messages call it.
     pub name: String,
     pub backup: Backup,
+    pub flaws: Flaws,
 }
 
 impl SnapshotFile {
-    /// Opens a path, or standard input for `-`. Warns of a wrong freelist.
+    /// Opens a path, or standard input for `-`, and reports its flaws.
     pub fn open(path: &str) -> Result<SnapshotFile, Failure> {
-        let name = if path == "-" { "standard input" } else { path }.to_owned();
-        let source = Source::open(path).map_err(|e| match e {
-            source::Error::Damaged | source::Error::Empty => Failure::Data(format!("{name}: {e}")),
-            _ => Failure::Input(format!("{name}: {e}")),
-        })?;
-        let size = source.size().map_err(|e| Failure::Input(format!("{name}: {e}")))?;
-        let show = |percent| progress::show(|| format!("Reading the snapshot: {percent}%"));
+        SnapshotFile::read(path).inspect(SnapshotFile::report_flaws)
+    }
+
+    /// Like [`SnapshotFile::open`], without the report.
+    pub fn read(path: &str) -> Result<SnapshotFile, Failure> {
+        let (name, source) = source(path, Source::open)?;
+        SnapshotFile::scan(name, source)
+    }
+
+    /// Like [`SnapshotFile::open`], but reads what is left of a damaged file, and reports what is missing.
+    pub fn salvage(path: &str) -> Result<SnapshotFile, Failure> {
+        let (name, source) = source(path, Source::open_damaged)?;
+        match SnapshotFile::scan(name.clone(), source.clone()) {
+            Ok(file) if !file.flaws.has_keyless_rows && !file.flaws.has_damaged_pages => {
+                report(&format!("{name}: no damaged page was found, so the file is read as usual"));
+                file.report_flaws();
+                return Ok(file);
+            }
+            Ok(_) | Err(Failure::Unreadable { .. }) => {}
+            Err(failure) => return Err(failure),
+        }
+        progress::show_now("Searching every page");
+        let size = source.size;
+        let backup =
+            now(Backup::salvage(Box::new(source), size)).map_err(|error| match failure(&name, error) {
+                Failure::Unreadable { error, .. } => {
+                    Failure::Data(format!("{name}: no row is left in it; {error}"))
+                }
+                other => other,
+            })?;
+        backup.snapshot.salvage.iter().for_each(|salvage| report(&format!("{name}: {}", missing(salvage))));
+        Ok(SnapshotFile { name, backup, flaws: Flaws { has_damaged_pages: true, ..Flaws::default() } })
+    }
+
+    fn scan(name: String, source: Source) -> Result<SnapshotFile, Failure> {
+        let (size, show) =
+            (source.size, |percent| progress::show(|| format!("Reading the snapshot: {percent}%")));
         let opened = now(Backup::open(Box::new(source), size, show));
         progress::clear();
-        let backup = opened.map_err(|e| match e {
-            OpenError::Read(_) => Failure::Input(format!("{name}: {e}")),
-            OpenError::Invalid(_) => Failure::Data(format!("{name}: {e}")),
-        })?;
-        if let [first, others @ ..] = &backup.snapshot.flaws.freelist[..] {
-            let more = if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
-            report(&format!("{name}: warning: the freelist fails etcdutl's integrity check: {first}{more}"));
-        }
-        Ok(SnapshotFile { name, backup })
+        let backup = opened.map_err(|error| failure(&name, error))?;
+        let snapshot = &backup.snapshot;
+        let flaws = Flaws {
+            has_wrong_checksum: snapshot.info.checksum == Checksum::Mismatch,
+            has_keyless_rows: snapshot.model.index().damaged_rows() > 0,
+            has_damaged_pages: snapshot.flaws.invalid_meta.is_some() || !snapshot.flaws.zeroed.is_empty(),
+        };
+        Ok(SnapshotFile { name, backup, flaws })
     }
 
-    /// Reports a wrong checksum, and returns whether there is none.
-    pub fn verify(&self) -> bool {
-        let is_wrong = self.backup.snapshot.info.checksum == Checksum::Mismatch;
-        if is_wrong {
-            report(&format!("{}: the SHA-256 checksum does not match", self.name));
-        }
-        !is_wrong
-    }
-
-    /// Reports the rows that are so damaged that their keys are unknown, and returns whether there are none.
-    pub fn verify_rows(&self) -> bool {
-        let count = self.backup.snapshot.model.index().damaged_rows();
-        if count > 0 {
-            report(&format!(
-                "{}: the keys of {count} damaged rows are unknown, so objects can be missing",
-                self.name
-            ));
-        }
-        count == 0
+    fn report_flaws(&self) {
+        let (snapshot, rows) = (&self.backup.snapshot, self.backup.snapshot.model.index().damaged_rows());
+        let and_more = |all: usize| if all > 1 { format!(", and {} more", all - 1) } else { String::new() };
+        let (freelist, zeroed) = (&snapshot.flaws.freelist, &snapshot.flaws.zeroed);
+        let messages = [
+            freelist.first().map(|first| {
+                format!(
+                    "warning: the freelist fails etcdutl's integrity check: {first}{}",
+                    and_more(freelist.len())
+                )
+            }),
+            snapshot
+                .flaws
+                .invalid_meta
+                .map(|page| format!("meta page {page} is invalid, so the last commit may be lost")),
+            zeroed.first().map(|page| {
+                format!(
+                    "a value has only zeros in page {page}{}, which is probably damage; see --salvage",
+                    and_more(zeroed.len())
+                )
+            }),
+            (rows > 0)
+                .then(|| format!("the keys of {rows} damaged rows are unknown, so objects can be missing")),
+            self.flaws.has_wrong_checksum.then(|| "the SHA-256 checksum does not match".to_owned()),
+        ];
+        messages.iter().flatten().for_each(|message| report(&format!("{}: {message}", self.name)));
     }
 
     /// Returns the state at a revision, by default the latest.
@@ -92,6 +167,72 @@ impl SnapshotFile {
         let failure = |error: LookupError| Failure::Data(format!("{}: {error}; {range}", self.name));
         self.backup.state(revision, decrypter).map_err(failure)
     }
+}
+
+/// Opens the bytes of a path. Returns them with what messages call them.
+fn source(path: &str, open: fn(&str) -> Result<Source, source::Error>) -> Result<(String, Source), Failure> {
+    let path = match source::database_in(path) {
+        Some(file) => {
+            report(&format!(
+                "reading {file}; the latest writes can be only in the write-ahead log, which is not read"
+            ));
+            file
+        }
+        None => path.to_owned(),
+    };
+    let name = if path == "-" { "standard input" } else { &path }.to_owned();
+    match open(&path) {
+        Ok(source) => Ok((name, source)),
+        Err(error @ (source::Error::Damaged | source::Error::Corrupt | source::Error::Empty)) => {
+            let has_pages = matches!(error, source::Error::Damaged);
+            Err(Failure::Unreadable { name, error: error.to_string(), has_pages })
+        }
+        Err(error) => Err(Failure::Input(format!("{name}: {error}"))),
+    }
+}
+
+fn failure(name: &str, error: OpenError) -> Failure {
+    match error {
+        OpenError::Read(_) => Failure::Input(format!("{name}: {error}")),
+        OpenError::Invalid(snapshot::OpenError::Other(_) | snapshot::OpenError::NotEtcd(..)) => {
+            Failure::OtherFormat(format!("{name}: {error}"))
+        }
+        OpenError::Invalid(_) => {
+            Failure::Unreadable { name: name.into(), error: error.to_string(), has_pages: true }
+        }
+    }
+}
+
+/// Says what a salvaged file lacks, in several lines.
+fn missing(salvage: &Salvage) -> String {
+    fn some(items: impl ExactSizeIterator<Item = String>, separator: &str) -> String {
+        let more = items.len().saturating_sub(MAX_NAMED);
+        let named = items.take(MAX_NAMED).chain((more > 0).then(|| format!("and {more} more")));
+        Vec::from_iter(named).join(separator)
+    }
+    let range = |range: &RangeInclusive<i64>| match (*range.start(), *range.end()) {
+        (first, i64::MAX) => format!("{first} and later"),
+        (first, last) if first == last => first.to_string(),
+        (first, last) => format!("{first} to {last}"),
+    };
+    let Salvage { errors, lost_revisions, torn_keys, invalid_rows, .. } = salvage;
+    let torn = torn_keys.iter().map(|key| String::from_utf8_lossy(key).into_owned());
+    let lines = [
+        Some("the file is damaged, and was salvaged".to_owned()),
+        (!errors.is_empty()).then(|| some(errors.iter().map(ToString::to_string), "\n")),
+        (*invalid_rows > 0).then(|| format!("Rows that cannot be decoded: {invalid_rows}")),
+        Some(match lost_revisions.is_empty() {
+            true => "No revision is missing.".to_owned(),
+            false => format!(
+                "Revisions that can be missing: {}\nAn object that one of them wrote or deleted is absent, uncertain, or \
+                 in an earlier state.",
+                some(lost_revisions.iter().map(range), ", ")
+            ),
+        }),
+        (!torn_keys.is_empty()).then(|| format!("The newest value of these is lost: {}", some(torn, ", "))),
+        Some("Pages have no checksums, so a changed value that still decodes goes unnoticed.".to_owned()),
+    ];
+    Vec::from_iter(lines.into_iter().flatten()).join("\n")
 }
 
 /// Reads an EncryptionConfiguration.

@@ -5,12 +5,14 @@
 
 use crate::zip;
 use bytes::Bytes;
-use flate2::bufread::MultiGzDecoder;
+use flate2::bufread::{DeflateDecoder, MultiGzDecoder};
 use futures::future::LocalBoxFuture;
 use inspect::snapshot::{HEAD_SIZE, has_meta_page};
 use std::fs::File;
 use std::io::{self, IsTerminal, Read, Seek, SeekFrom};
 use std::ops::Range;
+use std::path::Path;
+use std::rc::Rc;
 
 /// The most bytes that are taken from a pipe or a compressed file: twice etcd's default quota.
 const LIMIT: u64 = 4 << 30;
@@ -28,52 +30,78 @@ pub enum Error {
     Several(usize),
     #[error("the compressed file is truncated or corrupt")]
     Damaged,
+    #[error("the compressed data is corrupt, so nothing that is extracted from it can be trusted")]
+    Corrupt,
     #[error("it contains no data")]
     Empty,
 }
 
-/// The bytes of a database.
-pub enum Source {
+/// The bytes of a database. Clones share them.
+#[derive(Clone)]
+pub struct Source {
+    /// The length in bytes.
+    pub size: u64,
+    data: Rc<Data>,
+}
+
+enum Data {
     File(File),
     Memory(Vec<u8>),
+}
+
+/// Returns the path of the database in a directory, if that is a data directory of etcd or of k3s, or one within it.
+pub fn database_in(directory: &str) -> Option<String> {
+    let places = ["member/snap/db", "snap/db", "db", "etcd/member/snap/db", "state.db"];
+    let file = places.iter().map(|place| Path::new(directory).join(place)).find(|file| file.is_file())?;
+    (!directory.is_empty()).then(|| file.display().to_string())
 }
 
 impl Source {
     /// Opens a path, or standard input for `-`.
     pub fn open(path: &str) -> Result<Source, Error> {
+        Source::open_with(path, |input| load(input, LIMIT))
+    }
+
+    /// Like [`Source::open`], but also takes contents without a meta page, and the start of a truncated archive.
+    pub fn open_damaged(path: &str) -> Result<Source, Error> {
+        Source::open_with(path, |input| load_damaged(input, LIMIT))
+    }
+
+    fn open_with(
+        path: &str,
+        load: impl Fn(&mut dyn Read) -> Result<Vec<u8>, Error>,
+    ) -> Result<Source, Error> {
+        let in_memory = |data: Vec<u8>| Source { size: data.len() as u64, data: Rc::new(Data::Memory(data)) };
         if path == "-" {
             if io::stdin().is_terminal() {
                 return Err(io::Error::other("it is a terminal; pipe a snapshot into it").into());
             }
-            return load(io::stdin(), LIMIT).map(Source::Memory);
+            return load(&mut io::stdin()).map(in_memory);
         }
         let (file, mut head) = (File::open(path)?, Vec::new());
         let metadata = file.metadata()?;
         if metadata.is_dir() {
-            return Err(io::Error::other("not a regular file").into());
+            return Err(
+                io::Error::other("the directory has no member/snap/db; name a snapshot's file").into()
+            );
         }
         (&file).take(4).read_to_end(&mut head)?;
         match Compression::of(&head) {
-            None if metadata.is_file() => Ok(Source::File(file)),
+            None if head.is_empty() => Err(Error::Empty),
+            None if metadata.is_file() => {
+                Ok(Source { size: metadata.len(), data: Rc::new(Data::File(file)) })
+            }
             _ if metadata.len() > LIMIT => Err(Error::TooLarge),
-            _ => load(head.chain(file), LIMIT).map(Source::Memory),
-        }
-    }
-
-    /// Returns the length in bytes.
-    pub fn size(&self) -> io::Result<u64> {
-        match self {
-            Source::File(file) => Ok(file.metadata()?.len()),
-            Source::Memory(data) => Ok(data.len() as u64),
+            _ => load(&mut head.chain(file)).map(in_memory),
         }
     }
 }
 
 impl backup::Source for Source {
     fn read(&self, range: Range<u64>) -> LocalBoxFuture<'_, Result<Bytes, String>> {
-        let data = match self {
-            Source::File(file) => read_range(file, range),
-            Source::Memory(data) => read_range(io::Cursor::new(data), range),
+        let data = match &*self.data {
+            Data::File(file) => read_range(file, range),
+            Data::Memory(data) => read_range(io::Cursor::new(data), range),
         };
         Box::pin(async { data.map(Bytes::from).map_err(|e| e.to_string()) })
     }
@@ -126,6 +154,31 @@ fn load(input: impl Read, limit: u64) -> Result<Vec<u8>, Error> {
         None => data,
     };
     if data.is_empty() { Err(Error::Empty) } else { Ok(data) }
+}
+
+/// Reads and decompresses all of the input, up to where it is truncated.
+///
+/// A corrupt archive is refused: what follows a wrong bit in a deflate stream is wrong too, and can look like rows.
+fn load_damaged(input: impl Read, limit: u64) -> Result<Vec<u8>, Error> {
+    let (mut data, mut plain) = (Vec::new(), Vec::new());
+    input.take(limit + 1).read_to_end(&mut data)?;
+    let entries = zip::entries(&data).filter(|_| matches!(Compression::of(&data), Some(Compression::Zip)));
+    let decoder: Box<dyn Read> = match (Compression::of(&data), entries.as_deref()) {
+        _ if data.len() as u64 > limit => return Err(Error::TooLarge),
+        (None, _) => return if data.is_empty() { Err(Error::Empty) } else { Ok(data) },
+        (Some(Compression::Gzip), _) => Box::new(MultiGzDecoder::new(&data[..])),
+        (_, Some([entry])) if entry.is_supported() && entry.declared.uncompressed_size <= limit => {
+            return entry.extract().ok_or(Error::Corrupt);
+        }
+        (_, Some(_)) => return unzip(&data, limit),
+        (_, None) => Box::new(DeflateDecoder::new(zip::first_deflated(&data).ok_or(Error::Corrupt)?)),
+    };
+    match decoder.take(limit + 1).read_to_end(&mut plain) {
+        _ if plain.len() as u64 > limit => Err(Error::TooLarge),
+        Err(error) if error.kind() != io::ErrorKind::UnexpectedEof => Err(Error::Corrupt),
+        _ if plain.is_empty() => Err(Error::Empty),
+        _ => Ok(plain),
+    }
 }
 
 /// Decompresses twice. gzip does not declare its size, and measuring it first refuses a bomb without filling memory.

@@ -65,3 +65,12 @@ pub fn entries(bytes: &[u8]) -> Option<Vec<Entry<'_>>> {
     }
     Some(entries)
 }
+
+/// Returns what follows the header of an archive's first file, if that is deflated and has no password. This needs no
+/// central directory, which a truncated archive has lost.
+pub fn first_deflated(bytes: &[u8]) -> Option<&[u8]> {
+    const LOCAL_HEADER: usize = 30;
+    let field = |at: usize| Some(usize::from(u16::from_le_bytes(*bytes.get(at..)?.first_chunk()?)));
+    let [flags, method, name_length, extra_length] = [field(6)?, field(8)?, field(26)?, field(28)?];
+    bytes.get(LOCAL_HEADER + name_length + extra_length..).filter(|_| flags & 1 == 0 && method == 8)
+}

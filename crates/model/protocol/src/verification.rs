@@ -82,6 +82,7 @@ pub enum Unchecked {
 
 /// What a [`Verification`] has read without an error.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Passed {
     /// The file's latest revision, which is the one that is checked.
     pub revision: i64,

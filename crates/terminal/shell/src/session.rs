@@ -244,13 +244,12 @@ impl Session {
 
     /// Runs a script and returns its exit status. Output is streamed, but programs do not see a terminal.
     pub async fn script(&self, text: &str) -> i32 {
-        self.script_with_input(text, Input::empty()).await
+        let (stdout, stderr) = (Output::sink(self.emits()), Output::sink(self.emits()));
+        self.script_with(text, Io { stdin: Input::empty(), stdout, stderr }).await
     }
 
-    /// Runs like [`Session::script`], with this standard input.
-    pub async fn script_with_input(&self, text: &str, stdin: Input) -> i32 {
-        let (stdout, stderr) = (Output::sink(self.emits()), Output::sink(self.emits()));
-        let io = Io { stdin, stdout, stderr };
+    /// Runs like [`Session::script`], with these standard streams.
+    pub async fn script_with(&self, text: &str, io: Io) -> i32 {
         let (status, _) = self.shell.run(text, &io).await;
         self.shell.at_exit(&io).await;
         status

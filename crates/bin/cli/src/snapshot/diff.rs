@@ -1,16 +1,70 @@
-//! `etcdscope inspect --compare`: the objects that differ between two snapshots, or two revisions of one.
+//! `etcdscope snapshot diff`: the objects that differ between two snapshots, or two revisions of one.
 
-use super::summary::text;
-use super::{Options, Output, export};
+use super::select::Select;
+use super::status::text;
+use super::{Format, Input, Output, Printer};
 use crate::output::report;
 use crate::snapshot_file::{Failure, SnapshotFile, now};
 use backup::{Objects, Secrets, Selection, State};
 use i18n::{Lang, T, msg};
-use inspect::snapshot::Decrypter;
 use protocol::backup::{Change, ChangeKind, ComparisonSummary, Totals};
 use protocol::explanation::{Diff, LineKind};
 use protocol::text::printable;
 use serde::Serialize;
+use std::path::Path;
+
+const HELP: &str = "\
+Examples:
+  etcdscope snapshot diff monday.db tuesday.db -n shop
+  etcdscope snapshot diff monday.db tuesday.db deployment web -n shop
+  etcdscope snapshot diff tuesday.db --revision 500
+
+The exit status is 0 if no object differs, 1 if some do, and 2 if the comparison is incomplete or has failed. Events, \
+Leases and other routine records count only if you name their type. To get the deleted objects back, use \
+`etcdscope snapshot export monday.db --missing-from tuesday.db`.";
+
+#[derive(clap::Args)]
+#[command(after_help = HELP)]
+pub struct Options {
+    #[command(flatten)]
+    input: Input,
+    /// The later snapshot. With --revision, the default is FILE itself
+    #[arg(required_unless_present = "revision")]
+    later: Option<String>,
+    #[command(flatten)]
+    select: Select,
+    /// Compare from this revision of FILE instead of its latest
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(i64).range(1..))]
+    revision: Option<i64>,
+    /// Compare to this revision of the later snapshot instead of its latest
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(i64).range(1..))]
+    to_revision: Option<i64>,
+    /// Show the values of changed Secrets
+    #[arg(long)]
+    show_secrets: bool,
+    #[command(flatten)]
+    printer: Printer,
+}
+
+/// The second state of a comparison.
+#[derive(Clone)]
+pub struct Other {
+    /// `None` for the first file.
+    pub file: Option<String>,
+    /// `None` for the latest.
+    pub revision: Option<i64>,
+    /// Whether it counts as the earlier state if its revision is lower.
+    pub can_be_earlier: bool,
+}
+
+/// Two states, the earlier first, and how the selected objects differ.
+pub struct Compared<'a> {
+    names: [&'a str; 2],
+    pub states: [&'a State<'a>; 2],
+    selection: Selection,
+    summary: ComparisonSummary,
+    changes: Vec<Change>,
+}
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -40,53 +94,98 @@ struct Item {
     error: Option<String>,
 }
 
-pub(super) fn run(
-    options: &Options,
-    files: [&SnapshotFile; 2],
-    decrypter: &Decrypter,
+pub fn run(options: &Options) -> Result<Output, Failure> {
+    let (mut file, mut select) = (options.later.clone(), options.select.clone());
+    // Where the later file is optional, a word that names no file starts the selection.
+    let is_type = |word: &mut String| options.revision.is_some() && word != "-" && !Path::new(word).exists();
+    select.words.splice(..0, file.take_if(is_type));
+    let other = Other { file, revision: options.to_revision, can_be_earlier: false };
+    show(&options.input, options.revision, &other, &select, options.show_secrets, &options.printer)
+}
+
+/// Compares a revision of a file with another state, and formats the changes.
+pub fn show(
+    input: &Input,
+    revision: Option<i64>,
+    other: &Other,
+    select: &Select,
+    shows_secrets: bool,
+    printer: &Printer,
 ) -> Result<Output, Failure> {
+    let secrets = if shows_secrets { Secrets::Shown } else { Secrets::Hidden };
+    compare(
+        input,
+        revision,
+        other,
+        select,
+        secrets,
+        |Compared { names, states, summary, changes, .. }| {
+            let [from, to] = [0, 1].map(|side| Side { file: names[side], revision: states[side].revision });
+            let comparison = Comparison {
+                from,
+                to,
+                different_clusters: summary.are_different_clusters,
+                totals: summary.totals,
+                folded: summary.folded,
+                changes: if printer.output == Format::Table {
+                    Vec::new()
+                } else {
+                    changes.iter().map(item).collect()
+                },
+            };
+            let unreadable = summary.totals.unreadable;
+            Ok(Output {
+                text: printer.format(&comparison, |comparison| lines(comparison, summary, changes)),
+                shortfall: (unreadable > 0).then(|| {
+                    format!(
+                        "the comparison is incomplete: {unreadable} of the values that differ cannot be read"
+                    )
+                }),
+                differs: !changes.is_empty(),
+                ..Output::default()
+            })
+        },
+    )
+}
+
+/// Opens both states, and passes their differences to `finish`.
+pub fn compare(
+    input: &Input,
+    revision: Option<i64>,
+    other: &Other,
+    select: &Select,
+    secrets: Secrets,
+    finish: impl FnOnce(&Compared) -> Result<Output, Failure>,
+) -> Result<Output, Failure> {
+    if input.file == "-" && other.file.as_deref() == Some("-") {
+        return Err(Failure::Input("only one of the two files can be standard input".into()));
+    }
+    let (first, decrypter) = input.open(false)?;
+    let second = other.file.as_deref().map(SnapshotFile::open).transpose()?;
+    let second = second.as_ref().unwrap_or(&first);
     let mut sides = [
-        (&files[0].name, files[0].state(options.revision, decrypter)?),
-        (&files[1].name, files[1].state(options.compare_revision, decrypter)?),
+        (&first.name[..], first.state(revision, &decrypter)?),
+        (&second.name[..], second.state(other.revision, &decrypter)?),
     ];
-    sides.sort_by_key(|(_, state)| state.revision);
-    let secrets = if options.show_secrets { Secrets::Shown } else { Secrets::Hidden };
-    let (mut changes, [(_, old), (_, new)]) = (Vec::new(), &sides);
-    let selection = options.selection(&[old, new])?;
-    if [old, new].iter().all(|state| state.entries(&selection).next().is_none()) {
+    if other.can_be_earlier {
+        sides.sort_by_key(|(_, state)| state.revision);
+    }
+    let (names, states) = (sides.each_ref().map(|(name, _)| *name), sides.each_ref().map(|(_, state)| state));
+    let (selection, mut changes) = (select.resolve(&states)?, Vec::new());
+    if states.iter().all(|state| state.entries(&selection).next().is_none()) {
         return Err(Failure::Data("no key matches in either state".into()));
     }
-    let summary = now(backup::compare([old, new], &selection, secrets, &mut |change| changes.push(change)));
+    let summary = now(backup::compare(states, &selection, secrets, &mut |change| changes.push(change)));
     if summary.are_different_clusters {
         report(&format!("warning: {}", T(Lang::En).s(msg::BACKUP_OTHER_CLUSTER)));
     }
-    if let Some(directory) = &options.export {
-        return export::run(options, old, &deleted([old, new], &selection, &changes)?, directory);
-    }
-    let [from, to] = sides.each_ref().map(|(file, state)| Side { file, revision: state.revision });
-    let is_table = options.format.is_none_or(|format| format == super::Format::Table);
-    let comparison = Comparison {
-        from,
-        to,
-        different_clusters: summary.are_different_clusters,
-        totals: summary.totals,
-        folded: summary.folded,
-        changes: if is_table { Vec::new() } else { changes.iter().map(item).collect() },
-    };
-    let unreadable = summary.totals.unreadable;
-    Ok(Output {
-        text: options.format(&comparison, |comparison| lines(comparison, &summary, &changes)),
-        shortfall: (unreadable > 0).then(|| {
-            format!("the comparison is incomplete: {unreadable} of the values that differ cannot be read")
-        }),
-    })
+    let output = finish(&Compared { names, states, selection, summary, changes })?;
+    Ok(Output { flaws: first.flaws.or(second.flaws), ..output })
 }
 
 /// Returns the deleted objects as they were in the earlier state.
-fn deleted<'a>(
-    [old, new]: [&State<'a>; 2],
-    selection: &Selection,
-    changes: &'a [Change],
+pub fn deleted<'a>(
+    Compared { states: [old, new], selection, changes, .. }: &'a Compared,
 ) -> Result<Objects<'a>, Failure> {
     let mut objects = Objects::default();
     for Change { object, kind, .. } in changes {

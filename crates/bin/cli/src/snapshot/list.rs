@@ -1,11 +1,31 @@
-//! `etcdscope inspect --list`: the selected keys, live and deleted.
+//! `etcdscope snapshot list`: the selected keys, live and deleted.
 
-use super::summary::text;
-use super::{Options, Output, table};
+use super::select::{Select, horizon, nothing_found};
+use super::status::text;
+use super::{Input, Output, Printer, Reading, table};
 use crate::output::report;
 use crate::snapshot_file::Failure;
-use backup::{Entry, State};
+use backup::Entry;
 use serde::Serialize;
+
+const EXAMPLES: &str = "\
+Examples:
+  etcdscope snapshot list backup.db -n shop
+  etcdscope snapshot list backup.db deploy,secrets --deleted
+  etcdscope snapshot list damaged.db --salvage";
+
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    #[command(flatten)]
+    pub input: Input,
+    #[command(flatten)]
+    pub select: Select,
+    #[command(flatten)]
+    pub reading: Reading,
+    #[command(flatten)]
+    pub printer: Printer,
+}
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -26,13 +46,21 @@ struct Key {
     revision: Option<i64>,
     size: Option<u32>,
     deleted_at: Option<i64>,
+    /// Only with `--salvage`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    uncertain: Option<bool>,
 }
 
-pub(super) fn run(options: &Options, state: &State) -> Result<Output, Failure> {
-    let selection = options.selection(&[state])?;
+pub fn run(Options { input, select, reading, printer }: &Options) -> Result<Output, Failure> {
+    let (file, decrypter) = input.open(reading.salvage)?;
+    let state = &file.state(reading.revision, &decrypter)?;
+    let selection = select.resolve(&[state])?;
+    if reading.deleted && select.inspected.is_none() {
+        select.require(state, &selection, true)?;
+    }
     let (entries, others): (Vec<Entry>, _) =
-        state.entries(&selection).partition(|entry| entry.deleted.is_some() || !options.deleted);
-    let describe = |Entry { history, put, deleted }: &Entry| {
+        state.entries(&selection).partition(|entry| entry.deleted.is_some() || !reading.deleted);
+    let describe = |entry @ Entry { history, put, deleted }: &Entry| {
         let object = state.identity(history.key);
         Key {
             key: text(history.key),
@@ -42,12 +70,13 @@ pub(super) fn run(options: &Options, state: &State) -> Result<Output, Failure> {
             revision: put.map(|row| row.revision),
             size: put.map(|row| history.describe(row).size),
             deleted_at: *deleted,
+            uncertain: reading.salvage.then(|| state.is_uncertain(entry)),
         }
     };
     let keys: Vec<Key> = entries.iter().map(describe).collect();
     let deleted = keys.iter().filter(|key| key.deleted_at.is_some()).count();
     report(&match keys.len() {
-        0 => nothing_found(options, state, others.len()),
+        0 => nothing_found(state, reading.deleted, others.len()),
         all => format!(
             "{} live and {deleted} deleted at revision {}; {}",
             all - deleted,
@@ -56,7 +85,8 @@ pub(super) fn run(options: &Options, state: &State) -> Result<Output, Failure> {
         ),
     });
     let compact_revision = state.backup.snapshot.summary.compacted;
-    Ok(options.format(&Listing { revision: state.revision, compact_revision, keys }, rows).into())
+    let text = printer.format(&Listing { revision: state.revision, compact_revision, keys }, rows);
+    Ok(Output { text, flaws: file.flaws, ..Output::default() })
 }
 
 fn rows(listing: &Listing) -> String {
@@ -66,29 +96,14 @@ fn rows(listing: &Listing) -> String {
             key.key.clone(),
             or_unknown(key.revision.map(|revision| revision.to_string())),
             or_unknown(key.size.map(|size| table::size(size.into()))),
-            key.deleted_at.map_or("live".to_owned(), |revision| format!("deleted at {revision}")),
+            match (key.deleted_at, key.uncertain) {
+                (Some(revision), _) => format!("deleted at {revision}"),
+                (None, Some(true)) => "uncertain".to_owned(),
+                (None, _) => "live".to_owned(),
+            },
         ]
     };
     table::section(["KEY", "REVISION", "SIZE", "STATE"], listing.keys.iter().map(row), 0)
         .trim_start()
         .to_owned()
-}
-
-/// Says how far back the file knows of deletions.
-fn horizon(state: &State) -> String {
-    match state.backup.snapshot.summary.compacted {
-        0 => "the file has never been compacted, so it has every deletion".to_owned(),
-        revision => format!(
-            "deletions before revision {revision} have been compacted, so they need an older snapshot"
-        ),
-    }
-}
-
-/// Says that nothing is selected. `others` keys would be, if `--deleted` were the other way round.
-pub(super) fn nothing_found(options: &Options, state: &State, others: usize) -> String {
-    match others {
-        0 => format!("no key matches; {}", horizon(state)),
-        _ if options.deleted => format!("none of the {others} matching keys is deleted; {}", horizon(state)),
-        _ => format!("all {others} matching keys are deleted; to export their last values, add --deleted"),
-    }
 }

@@ -1,9 +1,38 @@
-//! The summary that `etcdscope inspect` prints. docs/SNAPSHOTS.md describes its fields, which scripts rely on.
+//! `etcdscope snapshot status`: a file's summary. docs/SNAPSHOTS.md describes its fields, which scripts rely on.
 
+use super::{Input, Output, Printer, table};
+use crate::snapshot_file::Failure;
 use inspect::snapshot::Snapshot;
 use protocol::query::storage::{self, AlarmKind, Layout};
 use protocol::snapshot::Checksum;
 use serde::Serialize;
+
+#[derive(clap::Args)]
+#[command(
+    after_help = "It does not say whether the backup is good. For that, use `etcdscope snapshot verify`."
+)]
+pub struct Options {
+    #[command(flatten)]
+    pub input: Input,
+    #[command(flatten)]
+    pub printer: Printer,
+}
+
+pub fn run(Options { input, printer }: &Options) -> Result<Output, Failure> {
+    let (file, _) = input.open(false)?;
+    let summary = Summary::new(&file.backup.snapshot);
+    let doubt = match () {
+        () if summary.undecodable.count > 0 => Some("some rows cannot be decoded"),
+        () if summary.checksum == Checksum::Absent => Some("the file has no SHA-256"),
+        () => input.encryption_config.as_ref().map(|_| "this command does not check encrypted values"),
+    };
+    Ok(Output {
+        text: printer.format(&summary, table::summary),
+        flaws: file.flaws,
+        hint: doubt.map(|doubt| format!("{doubt}; for a verdict, use `etcdscope snapshot verify`")),
+        ..Output::default()
+    })
+}
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]

@@ -1,6 +1,6 @@
-//! The `table` format of `etcdscope inspect`.
+//! The `table` format of `etcdscope snapshot`.
 
-use super::summary::{Sizes, Summary, UnusedSpace, Usage};
+use super::status::{Sizes, Summary, UnusedSpace, Usage};
 use gocompat::tabwriter::TabWriter;
 use inspect::database::History;
 use protocol::query::storage::RowState;

@@ -6,6 +6,7 @@ mod backup;
 mod changes;
 mod explain;
 mod files;
+mod folder;
 #[cfg(unix)]
 mod foreign_text;
 mod grade;
@@ -16,7 +17,9 @@ mod private_files;
 #[cfg(unix)]
 mod prompt;
 mod restore;
+mod salvage;
 mod serve;
 mod size;
+mod snapshot;
 mod trace;
 mod warnings;

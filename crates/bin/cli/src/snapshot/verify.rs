@@ -1,0 +1,145 @@
+//! `etcdscope snapshot verify`: one verdict on a backup, with an exit status for a scheduled job.
+
+use super::export::Failed;
+use super::{Input, Printer, table};
+use crate::output::print;
+use crate::progress;
+use crate::snapshot_file::{self, Failure, SALVAGE_HINT, SnapshotFile, now};
+use i18n::{Lang, T, verification};
+use protocol::text::printable;
+use protocol::verification::{Damage, Passed, Unchecked, Verdict, Verification};
+use serde::Serialize;
+
+const HELP: &str = "\
+It checks the SHA-256, the tree of pages, and whether every live object can be decrypted, decoded and converted.
+
+Exit status:
+  0  good
+  1  damaged: a check has failed, or the file is empty or no database
+  2  a usage error, or the file is missing or has another format
+  3  not fully checked: the file has no SHA-256, or some values need keys or a KMS plugin
+
+Example, for cron:
+  etcdscope snapshot verify /backup/etcd.db --encryption-config enc.yaml --quiet";
+
+/// The most objects that the table names for one finding.
+const MAX_NAMED: usize = 20;
+
+#[derive(clap::Args)]
+#[command(after_help = HELP)]
+pub struct Options {
+    #[command(flatten)]
+    input: Input,
+    #[command(flatten)]
+    printer: Printer,
+    /// Print nothing if the backup is good
+    #[arg(short, long)]
+    quiet: bool,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Report<'a> {
+    file: &'a str,
+    verdict: Verdict,
+    failed: Vec<Finding>,
+    not_checked: Vec<Finding>,
+    passed: Option<&'a Passed>,
+}
+
+#[derive(Serialize)]
+struct Finding {
+    reason: &'static str,
+    message: String,
+    values: Vec<Failed>,
+}
+
+pub fn run(Options { input, printer, quiet }: &Options) -> Result<i32, String> {
+    let decrypter = snapshot_file::decrypter(input.encryption_config.as_deref())?;
+    let (name, verification) = match SnapshotFile::read(&input.file) {
+        Ok(file) => {
+            progress::show_now("Checking every value");
+            (file.name, backup::verify(&file.backup, &now(backup::census(&file.backup, &decrypter))))
+        }
+        Err(Failure::Unreadable { name, error, .. }) => (name, Verification::unreadable(error)),
+        Err(failure) => return Err(failure.into()),
+    };
+    let report = Report {
+        file: &name,
+        verdict: verification.verdict(),
+        failed: verification.damage.iter().map(failed).collect(),
+        not_checked: verification.unchecked.iter().map(not_checked).collect(),
+        passed: verification.passed.as_ref(),
+    };
+    let is_silent = *quiet && report.verdict == Verdict::Good;
+    print(&if is_silent {
+        String::new()
+    } else {
+        printer.format(&report, |report| sentences(report, &verification))
+    })?;
+    Ok(match report.verdict {
+        Verdict::Good => 0,
+        Verdict::Damaged => 1,
+        Verdict::NotFullyChecked => 3,
+    })
+}
+
+fn failed(damage: &Damage) -> Finding {
+    let (reason, values) = match damage {
+        Damage::Unreadable(_) => ("unreadable", &[][..]),
+        Damage::Checksum => ("checksum", &[][..]),
+        Damage::MetaPage(_) => ("metaPage", &[][..]),
+        Damage::Freelist(_) => ("freelist", &[][..]),
+        Damage::Rows(_) => ("rows", &[][..]),
+        Damage::Values(failures) => ("values", &failures[..]),
+        Damage::SuspectKey(_) => ("suspectKey", &[][..]),
+    };
+    let message = verification::damage(T(Lang::En), damage);
+    Finding { reason, message, values: values.iter().map(Failed::from).collect() }
+}
+
+fn not_checked(unchecked: &Unchecked) -> Finding {
+    let (reason, values) = match unchecked {
+        Unchecked::NoChecksum => ("noChecksum", &[][..]),
+        Unchecked::ZeroedPages { .. } => ("zeroedPages", &[][..]),
+        Unchecked::NoConfiguration(_) => ("noConfiguration", &[][..]),
+        Unchecked::MissingKey { .. } => ("missingKey", &[][..]),
+        Unchecked::Kms(_) => ("kms", &[][..]),
+        Unchecked::NotModelled(failures) => ("notModelled", &failures[..]),
+        Unchecked::CorruptAlarm => ("corruptAlarm", &[][..]),
+    };
+    let message = verification::unchecked(T(Lang::En), unchecked);
+    Finding { reason, message, values: values.iter().map(Failed::from).collect() }
+}
+
+fn sentences(report: &Report, Verification { unchecked, passed, .. }: &Verification) -> String {
+    let t = T(Lang::En);
+    let finding = |Finding { message, values, .. }: &Finding| {
+        let rows = values.iter().take(MAX_NAMED).map(|value| [value.key.clone(), value.error.clone()]);
+        let mut lines = vec![printable(message)];
+        lines.extend(table::align(rows).lines().map(|line| format!("  {line}")));
+        if let Some(more @ 1..) = values.len().checked_sub(MAX_NAMED) {
+            lines.push(format!("  … and {more} more; -o json names all"));
+        }
+        lines
+    };
+    let section = |title: &str, lines: Vec<String>| match lines.is_empty() {
+        true => String::new(),
+        false => format!("\n{title}:\n  {}\n", lines.join("\n  ")),
+    };
+    let lacks_keys = unchecked.iter().any(|own| matches!(own, Unchecked::NoConfiguration(_)));
+    [
+        format!("{}: {}\n", printable(report.file), verification::verdict(t, report.verdict).1),
+        section("Failed", report.failed.iter().flat_map(finding).collect()),
+        section("Not checked", report.not_checked.iter().flat_map(finding).collect()),
+        passed.as_ref().map_or(format!("\n{SALVAGE_HINT}.\n"), |passed| {
+            format!(
+                "\n{}\n",
+                Vec::from_iter(verification::passed(t, passed).iter().map(|own| printable(own))).join("\n")
+            )
+        }),
+        if lacks_keys { "\nTo check the encrypted values, add --encryption-config FILE.\n" } else { "" }
+            .to_owned(),
+    ]
+    .concat()
+}
