@@ -1,12 +1,16 @@
-//! Database files, as the page browses, exports, compares and serves them, and as `etcdutl` hashes and restores them.
+//! Database files, as the page browses, exports, compares and serves them, as the command salvages them,
+//! and as `etcdutl` hashes and restores them.
 //!
 //! The sections of an input are the pages of a file, or the rows to put into a new one.
 
 use crate::encryption_config::CONFIG;
 use crate::{etcd, framing, value};
-use bolt::format::{PAGE_HEADER, PAGE_SIZE, checksum};
+use backup::{Backup, Form, Objects, Selection};
+use bolt::format::{META_PAGES, PAGE_HEADER, PAGE_SIZE, checksum};
 use bytes::Bytes;
 use etcd_server::restore::RestoreTarget;
+use futures::FutureExt;
+use inspect::snapshot::Decrypter;
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
 use protocol::backup::Baseline;
 use protocol::query::storage::PageRef;
@@ -20,7 +24,8 @@ use session::{Session, SnapshotSession};
 use std::io::Read;
 use wire::mvccpb::KeyValue;
 
-/// Bits of the mode: the sections are rows; the file is also restored and a member is started on it.
+/// Bits of the mode: the sections are rows; the file is also restored and a member is started on it. The
+/// others choose a page to zero.
 const ROWS: u8 = 1;
 const RESTORE: u8 = 2;
 /// The length of the fields of a meta page that its checksum covers.
@@ -35,6 +40,7 @@ pub fn run(data: &[u8]) {
     let sections = framing::sections(data);
     let file = if mode & ROWS == 0 { from_pages(&sections) } else { from_rows(&sections) };
     let _ = browse(&file, mode & RESTORE != 0);
+    salvage(&file, *mode);
     let _ = etcd_server::SnapshotStatus::read(&file);
     let _ = etcd_server::hash_kv(&file, 0);
     let Ok(mut backend) = Backend::open(&file) else { return };
@@ -166,6 +172,40 @@ fn browse(file: &Bytes, serves: bool) -> Result<(), String> {
         Session::boot_copy(copy.into())?;
     }
     Ok(())
+}
+
+/// Salvages a file as it is, and then with one page zeroed. If the file was intact, every value that is then certain must
+/// be one that it had.
+fn salvage(file: &Bytes, mode: u8) {
+    fn now<T>(work: impl Future<Output = T>) -> T {
+        work.now_or_never().expect("the file is in memory")
+    }
+    let (size, decrypter, all) = (file.len() as u64, Decrypter::default(), Selection::default());
+    let Ok(whole) = now(Backup::salvage(Box::new(file.clone()), size)) else { return };
+    let state = whole.state(None, &decrypter).expect("the latest revision is readable");
+    let objects = Objects::selected(&state, &all, false);
+    now(backup::export(&state, &objects, Form::Applicable, &mut |_| Ok(()))).expect("nothing is written");
+    for row in whole.snapshot.model.index().rows() {
+        now(whole.read(row)).expect("a salvaged row can be read");
+    }
+
+    let Ok(intact) = now(Backup::open(Box::new(file.clone()), size, |_| ())) else { return };
+    let (mut damaged, page_size) = (file.to_vec(), intact.snapshot.summary.page_size as usize);
+    let page = usize::from(mode >> 2) % (damaged.len() / page_size);
+    damaged[page * page_size..][..page_size].fill(0);
+    let Ok(salvaged) = now(Backup::salvage(Box::new(Bytes::from(damaged)), size)) else { return };
+    let state = salvaged.state(None, &decrypter).expect("the latest revision is readable");
+    let certain = state.entries(&all).filter(|entry| !state.is_uncertain(entry));
+    // Without a meta page, the other one can lead to an earlier commit.
+    for row in certain.filter_map(|entry| entry.live()).filter(|_| page as u64 >= META_PAGES) {
+        let stored =
+            intact.snapshot.model.index().row(row.bucket_key()).expect("a certain row was in the tree");
+        let [before, after] =
+            [now(intact.read(stored)), now(salvaged.read(row))].map(|kv| kv.map(|kv| kv.value));
+        // A single zeroed byte cannot be told from the one that ends a protobuf value.
+        let start = |value: &Bytes| value.slice(..value.len().saturating_sub(1));
+        assert_eq!(before.as_ref().map(start), after.as_ref().map(start));
+    }
 }
 
 fn restore(file: Bytes) {
