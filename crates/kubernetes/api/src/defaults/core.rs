@@ -138,6 +138,26 @@ pub(super) fn device_request(s: &mut Struct) {
     }
 }
 
+/// Defaults a request that names a class. In v1beta1, one that lists alternatives has the same type.
+pub(super) fn device_request_v1beta1(s: &mut Struct) {
+    if s.get("deviceClassName").is_some() {
+        device_request(s);
+        if s.get("allocationMode").is_none() {
+            s.set("allocationMode", "ExactCount");
+        }
+    }
+}
+
+/// Defaults the shares, unless an annotation says that zero is meant.
+pub(super) fn priority_level_v1beta3(s: &mut Struct) {
+    if s.metadata().annotations().get(super::PRESERVE_ZERO_SHARES).is_none()
+        && let Some(limited) = super::part(s, "spec").and_then(|spec| super::part(spec, "limited"))
+        && limited.get("nominalConcurrencyShares").is_none()
+    {
+        limited.set("nominalConcurrencyShares", 30i64);
+    }
+}
+
 /// Derives a CRD's names from its kind and records its storage version.
 pub(super) fn definition(s: &mut Struct) {
     let kind = s.str_at("spec.names.kind").to_owned();

@@ -17,6 +17,9 @@ use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../../data/defaults.tsv");
 
+/// The annotation that keeps zero shares of a v1beta3 PriorityLevelConfiguration from being defaulted.
+pub const PRESERVE_ZERO_SHARES: &str = "flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares";
+
 /// Defaults that depend on other fields.
 type DefaultFn = fn(&mut Struct);
 
@@ -43,10 +46,12 @@ const COMPUTED: &[(&str, DefaultFn)] = &[
     ("core/v1.Secret", core::secret),
     ("core/v1.Service", core::service),
     ("core/v1.Volume", pod::volume),
+    ("flowcontrol/v1beta3.PriorityLevelConfiguration", core::priority_level_v1beta3),
     ("networking/v1.NetworkPolicySpec", core::network_policy),
     ("rbac/v1.Subject", core::subject),
-    ("resource/v1.DeviceSubRequest", core::device_request),
-    ("resource/v1.ExactDeviceRequest", core::device_request),
+    ("resource/v1,v1beta1,v1beta2.DeviceSubRequest", core::device_request),
+    ("resource/v1,v1beta2.ExactDeviceRequest", core::device_request),
+    ("resource/v1beta1.DeviceRequest", core::device_request_v1beta1),
 ];
 
 /// The defaulting rule of one type.
@@ -135,8 +140,19 @@ fn rule(id: TypeId) -> &'static Rule {
     })
 }
 
+/// Expands a name with several versions, such as `batch/v1,v1beta1.CronJobSpec`.
+fn type_names(pattern: &str) -> impl Iterator<Item = String> {
+    let (package, rest) = pattern.split_once('/').unwrap_or_default();
+    let (versions, name) = rest.split_once('.').unwrap_or_default();
+    versions.split(',').map(move |version| format!("{package}/{version}.{name}"))
+}
+
+fn is_named(t: &Type, pattern: &str) -> bool {
+    pattern.ends_with(t.go_name()) && type_names(pattern).any(|name| name == t.name)
+}
+
 fn code(t: &Type) -> Option<DefaultFn> {
-    COMPUTED.iter().find(|(name, _)| *name == t.name).map(|(_, code)| *code)
+    COMPUTED.iter().find(|(pattern, _)| is_named(t, pattern)).map(|(_, code)| *code)
 }
 
 /// Collects the constant defaults from the schema and the data file.
@@ -151,7 +167,9 @@ fn fixed(t: &Type) -> Option<Struct> {
         }
     }
     for line in DATA.lines() {
-        let Some(json) = line.strip_prefix(t.name).and_then(|l| l.strip_prefix('\t')) else { continue };
+        let Some((_, json)) = line.split_once('\t').filter(|(pattern, _)| is_named(t, pattern)) else {
+            continue;
+        };
         let json = apimachinery::json::Json::parse(json.as_bytes()).expect("JSON");
         let Ok(Value::Struct(more)) = apimachinery::codec::json::decode_kind(&Kind::Struct(t.id), &json)
         else {
@@ -221,7 +239,9 @@ fn the_tables_have_only_known_types_and_fields() {
     }
     let constant =
         DATA.lines().filter(|line| !line.starts_with('#')).map(|line| line.split_once('\t').unwrap());
-    for (name, defaults) in constant.chain(COMPUTED.iter().map(|(name, _)| (*name, "{}"))) {
-        check(schema().by_name(name).expect(name).id, &Json::parse(defaults.as_bytes()).unwrap());
+    for (pattern, defaults) in constant.chain(COMPUTED.iter().map(|(name, _)| (*name, "{}"))) {
+        for name in type_names(pattern) {
+            check(schema().by_name(&name).expect(&name).id, &Json::parse(defaults.as_bytes()).unwrap());
+        }
     }
 }

@@ -1,16 +1,17 @@
 //! Conversion between the API versions of a built-in kind.
 //!
 //! Events, HorizontalPodAutoscalers, CustomResourceDefinitions and PodCertificateRequests have conversion functions.
-//! The other kinds in the catalog have the same fields in each version. Any other conversion fails, so that no field
-//! is lost unnoticed.
+//! So do some versions that only earlier releases stored, in `beta`. The other kinds have the same fields in each
+//! version. Any other conversion fails, so that no field is lost unnoticed.
 
+mod beta;
 mod crd;
 mod event;
 mod hpa;
 #[cfg(test)]
 mod tests;
 
-use apimachinery::catalog::{self, Gvk};
+use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{self, FieldValidation};
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
@@ -93,17 +94,20 @@ pub fn to_version(mut s: Struct, to: &Gvk) -> Result<Struct, ConversionError> {
             let known = PodCertificateRequest::from_json(&json::encode(&s)).ok();
             known.and_then(|request| from_json(&request.to_json(), to))
         }
-        _ if from.group == to.group && in_catalog(&from) => from_json(&json::encode(&s), to),
+        _ if is_modelled(&from, to) => beta::to_v1(json::encode(&s), &from).and_then(|v1| from_json(&v1, to)),
         _ => None,
     };
     converted.ok_or_else(|| ConversionError::NotModelled(Versions::boxed(&from, to)))
 }
 
-/// Returns whether a version can be served or stored. Older versions also have other defaults.
-fn in_catalog(gvk: &Gvk) -> bool {
-    catalog::all()
-        .iter()
-        .any(|r| r.kind == gvk.kind && (r.gvk() == *gvk || r.storage_gvk().as_ref() == Some(gvk)))
+/// Returns whether the defaults of `from` and its conversion are modelled. The early versions of workloads, RBAC and
+/// NetworkPolicies have their own, but were no longer stored long before 1.20.
+fn is_modelled(from: &Gvk, to: &Gvk) -> bool {
+    match from.group.as_str() {
+        "extensions" => from.kind == "Ingress",
+        "apps" | "rbac.authorization.k8s.io" => false,
+        group => group == to.group,
+    }
 }
 
 /// Decodes `json` as the version `to`. Returns `None` if that version lacks one of its fields.

@@ -1,5 +1,5 @@
 use super::*;
-use apimachinery::json;
+use apimachinery::{catalog, json};
 
 fn typed(object: &Json) -> Struct {
     from_json(object, &Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"))).unwrap()
@@ -17,7 +17,7 @@ fn every_served_version_converts_to_its_storage_version_and_back() {
 }
 
 #[test]
-fn a_removed_version_is_reported_by_name() {
+fn a_version_that_is_not_modelled_is_reported_by_name() {
     let old = typed(&json!({"apiVersion": "apps/v1beta1", "kind": "Deployment"}));
     assert_eq!(
         to_version(old, &Gvk::new("apps", "v1", "Deployment")).unwrap_err().to_string(),
