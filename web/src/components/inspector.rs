@@ -141,13 +141,19 @@ pub fn layer_key(form: Form) -> Msg {
 
 /// Renders the warning for a value whose decoded object lacks some of its protobuf fields.
 pub fn unknown_fields(t: T, value: &Value) -> Option<Html> {
-    (!value.unknown_fields.is_empty()).then(|| {
-        html! {
-            <p class="warn" data-cell="unknown-fields">
-                { say!(t, msg::BYTES_UNKNOWN_FIELDS, kubernetes = protocol::KUBERNETES.series()) }
-                { " " }
-                <code lang="en">{ value.unknown_fields.join(", ") }</code>
-            </p>
-        }
-    })
+    let kubernetes = protocol::KUBERNETES.series();
+    let warning = |text: String, fields: &[String]| {
+        (!fields.is_empty()).then(|| {
+            html! {
+                <p class="warn" data-cell="unknown-fields">
+                    { text }
+                    { " " }
+                    <code lang="en">{ fields.join(", ") }</code>
+                </p>
+            }
+        })
+    };
+    let removed = warning(say!(t, msg::BYTES_REMOVED_FIELDS, kubernetes = kubernetes), &value.removed_fields);
+    let unknown = warning(say!(t, msg::BYTES_UNKNOWN_FIELDS, kubernetes = kubernetes), &value.unknown_fields);
+    (removed.is_some() || unknown.is_some()).then(|| removed.into_iter().chain(unknown).collect())
 }

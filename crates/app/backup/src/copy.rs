@@ -21,6 +21,7 @@ use mvcc::backend::meta;
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
 use protocol::Config;
 use protocol::backup::{Failure, Gap, Startup, ValueError};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use wire::Message;
 use wire::leasepb::Lease;
@@ -146,7 +147,7 @@ impl State<'_> {
         let objects = || database.rows().map(|(_, kv)| kv).filter(|kv| self.group(&kv.key).is_object());
         let recent = objects().skip(objects().count().saturating_sub(RECENT));
         let newest = recent.filter_map(|kv| newest_time(&self.decrypter.object(kv).ok()?)).max();
-        let (resources, gaps) = self.check(&Vec::from_iter(objects())).await;
+        let (resources, gaps) = self.survey(&Vec::from_iter(objects())).await;
         let settings = Settings {
             startup: Startup {
                 revision: self.revision,
@@ -180,16 +181,26 @@ impl State<'_> {
     }
 
     /// Returns each resource with one of its keys and its number of objects, and what no API server here can serve.
-    async fn check(&self, objects: &[&Rc<KeyValue>]) -> (Vec<(String, Vec<u8>, u64)>, Vec<Gap>) {
+    async fn survey(&self, objects: &[&Rc<KeyValue>]) -> (Vec<(String, Vec<u8>, u64)>, Vec<Gap>) {
         let (mut resources, mut unreadable, mut gaps) = (IndexMap::new(), IndexMap::new(), Vec::new());
+        let mut removed = BTreeMap::<_, Vec<_>>::new();
         for kv in objects {
             let resource = String::from_utf8_lossy(&self.group(&kv.key).resource).into_owned();
-            if let Err(error) = self.decrypter.check(kv) {
+            let checked = self.check(kv);
+            if let Err(ValueError::Removed(kind)) = checked {
+                removed.entry(kind).or_default().push(self.identity(&kv.key));
+                continue;
+            }
+            if let Err(error) = checked {
                 let first = || (0, Failure { object: self.identity(&kv.key), error });
                 unreadable.entry(resource.clone()).or_insert_with(first).0 += 1;
             } else if resource == "apiservices"
-                && let Some(service) =
-                    self.decrypter.object(kv).ok().and_then(|o| APIService::from_json(&o).ok())
+                && let Some(service) = self
+                    .decrypter
+                    .object(kv)
+                    .and_then(|o| self.served(kv, o))
+                    .ok()
+                    .and_then(|o| APIService::from_json(&o).ok())
                 && service.spec().service().is_some()
             {
                 gaps.push(Gap::Aggregated { name: service.name().to_owned() });
@@ -209,6 +220,7 @@ impl State<'_> {
         gaps.extend(
             webhooks.iter().any(|name| resources.contains_key(*name)).then_some(Gap::AdmissionWebhooks),
         );
+        gaps.extend(removed.into_iter().map(|(kind, objects)| Gap::Removed { kind, objects }));
         gaps.splice(..0, unreadable.into_values().map(|(count, first)| Gap::Unreadable { count, first }));
         (resources.into_iter().map(|(resource, (key, count))| (resource, key, count)).collect(), gaps)
     }

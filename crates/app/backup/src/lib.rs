@@ -13,6 +13,7 @@
 #![warn(missing_docs)]
 
 mod census;
+mod check;
 mod compare;
 mod copy;
 mod export;

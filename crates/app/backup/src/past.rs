@@ -1,14 +1,14 @@
 //! Reads the earlier values of keys, from a file or from a running member's store.
 
-use apimachinery::catalog::{self, Gvk};
+use apimachinery::catalog::{self, Gvk, Resource};
 use apimachinery::json::Json;
 use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 use explain::compare::Decrypt;
-use inspect::database::Classifier;
+use inspect::database::{Classifier, Group};
 use inspect::snapshot::Decrypter;
 use mvcc::Store;
 use protocol::backup::ValueError;
-use storage::{Codec, MediaType};
+use storage::{Codec, MediaType, Object};
 use wire::mvccpb::KeyValue;
 
 /// The values that keys have had, as far as no compaction has dropped them.
@@ -28,25 +28,23 @@ pub(crate) trait Past {
     /// Reads the put that is visible at `at`.
     async fn read(&self, key: &[u8], at: i64) -> Result<KeyValue, ValueError>;
 
-    /// Decodes an object, and converts it if the API does not serve its stored version. A CustomResourceDefinition is
-    /// still stored as `v1beta1`.
-    fn served_object(&self, kv: &KeyValue) -> Result<Json, ValueError> {
-        let object = self.decrypter().object(kv)?;
-        let stored = Gvk::of_json(&object);
-        let served =
-            catalog::enabled().filter(|known| known.group == stored.group && known.kind == stored.kind);
-        let Some(preferred) = served.clone().next() else { return Ok(object) };
-        if served.clone().any(|known| known.version == stored.version) {
-            return Ok(object);
+    /// Converts `object`, which is the decoded value of `kv`, unless the API serves its stored version. A
+    /// CustomResourceDefinition is still stored as `v1beta1`.
+    fn served(&self, kv: &KeyValue, object: Json) -> Result<Json, ValueError> {
+        let is_served = catalog::by_kind(&Gvk::of_json(&object)).is_some_and(|known| known.enabled);
+        match built_in(&self.classifier().group(&kv.key)) {
+            Some(resource) if resource.enabled && !is_served => {
+                Ok(decode_as(resource, &self.decrypter().decrypt(kv)?)?.to_json())
+            }
+            _ => Ok(object),
         }
-        let codec = Codec::Typed { hub: preferred.gvk(), stored, media: MediaType::Protobuf };
-        Ok(codec.decode(&self.decrypter().decrypt(kv)?).map_err(ValueError::Invalid)?.to_json())
     }
 
     /// Decodes the last value of the key `path` below `root`, even if it has been deleted since.
     async fn last_object(&self, root: &[u8], path: &str) -> Option<Json> {
         let key = [root, path.as_bytes()].concat();
-        self.served_object(&self.read(&key, self.last_put(&key)?).await.ok()?).ok()
+        let kv = self.read(&key, self.last_put(&key)?).await.ok()?;
+        self.served(&kv, self.decrypter().object(&kv).ok()?).ok()
     }
 
     /// Returns the definition of a key's custom resource, if it has a readable one.
@@ -56,6 +54,20 @@ pub(crate) trait Past {
         let path = format!("apiextensions.k8s.io/customresourcedefinitions/{name}");
         CustomResourceDefinition::from_json(&self.last_object(group.root?, &path).await?).ok()
     }
+}
+
+/// Returns the preferred version of a key's resource, if that is built in.
+pub(crate) fn built_in(group: &Group) -> Option<&'static Resource> {
+    let is_stored = |known: &&Resource| !known.etcd_prefix.is_empty();
+    group.root.and(
+        catalog::all().iter().filter(is_stored).find(|known| known.resource.as_bytes() == &*group.resource),
+    )
+}
+
+/// Decodes, defaults and converts a plaintext value, as the API server does when it reads a key of `resource`.
+pub(crate) fn decode_as(resource: &Resource, plain: &[u8]) -> Result<Object, ValueError> {
+    let codec = Codec::Typed { hub: resource.gvk(), stored: resource.gvk(), media: MediaType::Protobuf };
+    codec.decode(plain).map_err(ValueError::Invalid)
 }
 
 /// The error for a value that a compaction has dropped.

@@ -257,7 +257,8 @@ pub fn add_layers(
     let json =
         known.plain.as_ref().and_then(|b| object_json(b).map_err(|e| value.error = Some(e)).ok().flatten());
     let from = from.unwrap_or_else(|| json.as_ref().map(Provenance::of_object).unwrap_or_default());
-    value.unknown_fields = known.plain.as_deref().map(later::unknown_fields).unwrap_or_default();
+    let lost = known.plain.as_deref().map(later::LostFields::of).unwrap_or_default();
+    (value.removed_fields, value.unknown_fields) = (lost.removed, lost.unknown);
     let mut fields = Fields::default();
     let mut lower = Vec::new();
     if let Some(plain) = &known.plain {

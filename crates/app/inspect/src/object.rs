@@ -1,8 +1,10 @@
 //! Recognizes a serialized object in protobuf, CBOR or JSON, and decodes it within a memory budget.
 
 use crate::later;
+use apimachinery::catalog::Gvk;
 use apimachinery::codec::{self, proto::ProtoError};
 use apimachinery::json::Json;
+use protocol::backup::{MinorRelease, RemovedKind};
 use protocol::query::Form;
 
 /// The magic number of Kubernetes' protobuf encoding.
@@ -19,6 +21,17 @@ const SMALL_OBJECT: usize = 64 << 10;
 pub fn object_form(b: &[u8]) -> Option<Form> {
     let prefixes = [(PROTOBUF_PREFIX, Form::Protobuf), (CBOR_PREFIX, Form::Cbor), (b"{", Form::Json)];
     prefixes.into_iter().find(|(prefix, _)| b.starts_with(prefix)).map(|(_, form)| form)
+}
+
+/// Says when upstream removed a type, if it has.
+pub(crate) fn removed_kind(gvk: &Gvk) -> Option<RemovedKind> {
+    let removed_in = MinorRelease(apimachinery::removed::minor_release(gvk)?);
+    Some(RemovedKind { kind: gvk.kind.clone(), api_version: gvk.api_version(), removed_in })
+}
+
+/// Does the same for the type in the envelope of a protobuf value.
+pub(crate) fn removed_protobuf(plain: &[u8]) -> Option<RemovedKind> {
+    removed_kind(&codec::proto::envelope(plain).ok()?.gvk)
 }
 
 /// Fails if decoding a plaintext value would take too much memory.

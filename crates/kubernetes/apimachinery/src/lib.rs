@@ -31,6 +31,7 @@ pub mod object;
 pub mod patch;
 mod path;
 pub mod quantity;
+pub mod removed;
 pub mod schema;
 pub mod selector;
 pub mod time;

@@ -3,7 +3,7 @@
 use crate::{Msg, T, msg, num, say};
 use protocol::backup::{
     Census, Change, ChangeKind, ComparisonSummary, ExportReport, Gap, Identity, KeyUse, KeyVerdict, Note,
-    OldObject, Omission, ResourceVersions, Startup, Totals, ValueError, WriteKind,
+    OldObject, Omission, RemovedKind, ResourceVersions, Startup, Totals, ValueError, WriteKind,
 };
 
 /// Above this many startup writes of one kind to one resource, they are counted instead of named.
@@ -17,6 +17,7 @@ pub fn omission(reason: Omission) -> Msg {
         Omission::Finished => msg::BACKUP_OMIT_FINISHED,
         Omission::Record => msg::BACKUP_OMIT_RECORD,
         Omission::NotAnObject => msg::BACKUP_OMIT_OTHER,
+        Omission::Removed => msg::BACKUP_OMIT_REMOVED,
     }
 }
 
@@ -40,6 +41,7 @@ pub fn note(note: Note) -> Msg {
         Note::Definition => msg::BACKUP_NOTE_DEFINITION,
         Note::VersionNotServed => msg::BACKUP_NOTE_VERSION,
         Note::UnknownFields => msg::BACKUP_NOTE_FIELDS,
+        Note::RemovedFields => msg::BACKUP_NOTE_REMOVED_FIELDS,
     }
 }
 
@@ -58,7 +60,7 @@ pub fn cautions(t: T, old: &OldObject) -> String {
     let omission = old.omission.and_then(|reason| match reason {
         Omission::Recreated => Some(msg::VERSIONS_OLD_RECREATED),
         Omission::Finished => Some(msg::VERSIONS_OLD_FINISHED),
-        Omission::Record | Omission::ExistsAgain | Omission::NotAnObject => None,
+        Omission::Record | Omission::ExistsAgain | Omission::NotAnObject | Omission::Removed => None,
     });
     let notes = old
         .notes
@@ -79,8 +81,13 @@ pub fn error(t: T, error: &ValueError) -> String {
         ValueError::MissingKey { .. } | ValueError::NotModelled(_) => error.to_string(),
         ValueError::Foreign => t.s(msg::BACKUP_ERROR_FOREIGN).into(),
         ValueError::OtherResource { .. } => t.s(msg::BACKUP_ERROR_OTHER_RESOURCE).into(),
+        ValueError::Removed(kind) => removed(t, kind),
         ValueError::Invalid(message) => message.clone(),
     }
+}
+
+fn removed(t: T, RemovedKind { kind, api_version, removed_in }: &RemovedKind) -> String {
+    say!(t, msg::BACKUP_ERROR_REMOVED, kind = kind, version = api_version, release = removed_in.to_string())
 }
 
 /// Names objects: a few by name, and the resources that have more by their number, as in `12 pods`.
@@ -249,6 +256,9 @@ pub fn gap(t: T, gap: &Gap) -> String {
             name = first.object.to_string(),
             reason = error(t, &first.error)
         ),
+        Gap::Removed { kind, objects: all } => {
+            say!(t, msg::BACKUP_GAP_REMOVED, reason = removed(t, kind), names = objects(all))
+        }
         Gap::NotServed { resource, count } => {
             say!(t, msg::BACKUP_GAP_NOT_SERVED, resource = resource, n = num(*count))
         }

@@ -43,6 +43,30 @@ impl fmt::Display for Identity {
     }
 }
 
+/// A minor release of Kubernetes: 25 is displayed as `1.25`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct MinorRelease(pub u8);
+
+impl fmt::Display for MinorRelease {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "1.{}", self.0)
+    }
+}
+
+/// A kind, or one version of it, that an earlier release stored and the modelled one cannot read.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct RemovedKind {
+    pub kind: String,
+    pub api_version: String,
+    pub removed_in: MinorRelease,
+}
+
+impl fmt::Display for RemovedKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} of {} was removed in Kubernetes {}", self.kind, self.api_version, self.removed_in)
+    }
+}
+
 /// Why a stored value cannot be decoded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ValueError {
@@ -58,6 +82,8 @@ pub enum ValueError {
     Foreign,
     /// The value has this prefix, and decrypts only with a key that the configuration has for another resource.
     OtherResource { prefix: String },
+    /// The value is not damaged as far as is known, but upstream has removed its type.
+    Removed(RemovedKind),
     /// The transformer's or the decoder's message.
     Invalid(String),
 }
@@ -81,6 +107,7 @@ impl fmt::Display for ValueError {
             ValueError::OtherResource { .. } => f.write_str(
                 "the configuration has its key only for another resource, so kube-apiserver cannot read it",
             ),
+            ValueError::Removed(kind) => kind.fmt(f),
             ValueError::Invalid(message) => f.write_str(message),
         }
     }
@@ -141,6 +168,8 @@ pub enum Omission {
     Record,
     /// It has no API, or Kubernetes did not write it.
     NotAnObject,
+    /// Upstream has removed its kind, or the version in which it is stored.
+    Removed,
 }
 
 /// How an exported object differs from the stored one beyond its status and system metadata, or what it lacks.
@@ -169,8 +198,10 @@ pub enum Note {
     VersionChanged,
     /// It is a custom resource in a version that is not served, and only a webhook can convert it.
     VersionNotServed,
-    /// The stored value has protobuf fields that the modelled release lacks.
+    /// The stored value has protobuf fields that no release up to the modelled one has.
     UnknownFields,
+    /// The stored value has something in protobuf fields that upstream has since removed.
+    RemovedFields,
 }
 
 /// The numbers of changes, by kind.
@@ -377,6 +408,8 @@ pub enum WriteKind {
 pub enum Gap {
     /// This many values of the resource cannot be read, which fails every list that includes one.
     Unreadable { count: u64, first: Failure },
+    /// These objects have a type that upstream has removed.
+    Removed { kind: RemovedKind, objects: Vec<Identity> },
     /// The API server does not serve the resource, which has this many objects.
     NotServed { resource: String, count: u64 },
     /// The custom resource is converted between versions by a webhook.

@@ -22,6 +22,7 @@ use explain::compare::Decrypt;
 use futures::FutureExt;
 use indexmap::{IndexMap, IndexSet};
 use inspect::database::{History, IndexedRow};
+use inspect::later::LostFields;
 use mvcc::Store;
 use protocol::backup::{ExportReport, Failure, Identity, Note, OldObject, Omission, ValueError};
 use std::collections::BTreeMap;
@@ -218,7 +219,7 @@ async fn object_at(past: &impl Past, key: &[u8], at: i64) -> Result<OldObject, V
     };
     let (kv, mut exporter) = (past.read(key, revision).await?, Exporter::new(past, Form::Applicable));
     exporter.definitions.insert(identity.resource.clone(), past.definition(key).await);
-    let object = exporter.decode(&kv)?;
+    let object = past.served(&kv, exporter.decode(&kv)?)?;
     let omission = omit::by_key(&group).or_else(|| omit::by_content(&identity, &object));
     let is_too_large_to_apply = object.to_text().len() > MAX_ANNOTATIONS;
     let exists = |key: &[u8]| past.put_at(key, i64::MAX).is_some();
@@ -250,22 +251,30 @@ impl<'a, P: Past> Exporter<'a, P> {
 
     /// Returns the document of an object, unless it is left out.
     fn yaml(&mut self, identity: &Identity, kv: &KeyValue) -> Result<Option<String>, ValueError> {
-        let object = self.decode(kv)?;
-        if self.form == Form::Applicable
-            && let Some(reason) = self.omission(identity, &object)
-        {
-            self.left_out.entry(reason).or_default().push(identity.clone());
-            return Ok(None);
-        }
-        Ok(Some(self.document(identity, kv, object)))
+        let reason = match self.decode(kv) {
+            Err(ValueError::Removed(_)) => Omission::Removed,
+            Err(error) => return Err(error),
+            Ok(stored) if self.form == Form::AsStored => {
+                return Ok(Some(self.document(identity, kv, stored)));
+            }
+            Ok(stored) => match self.omission(identity, &stored) {
+                Some(reason) => reason,
+                None => return Ok(Some(self.document(identity, kv, self.past.served(kv, stored)?))),
+            },
+        };
+        self.left_out.entry(reason).or_default().push(identity.clone());
+        Ok(None)
     }
 
+    /// Returns an object in its stored version.
     fn decode(&self, kv: &KeyValue) -> Result<Json, ValueError> {
         let decrypter = self.past.decrypter();
-        if self.past.classifier().group(&kv.key).is_object() {
-            decrypter.check(kv)?;
+        match self.past.classifier().group(&kv.key).is_object().then(|| decrypter.check(kv)) {
+            // In JSON, it can be read without its type.
+            Some(Err(ValueError::Removed(_))) if self.form == Form::AsStored => decrypter.object(kv),
+            Some(Err(error)) => Err(error),
+            _ => decrypter.object(kv),
         }
-        if self.form == Form::AsStored { decrypter.object(kv) } else { self.past.served_object(kv) }
     }
 
     fn document(&mut self, identity: &Identity, kv: &KeyValue, mut object: Json) -> String {
@@ -275,9 +284,11 @@ impl<'a, P: Past> Exporter<'a, P> {
             comments.push(format!("removed {}", removed.join(", ")));
             notes.append(&mut changes);
         }
-        if let Some(warning) = self.past.decrypter().warning(kv) {
+        for (note, warning) in
+            LostFields::of(&self.past.decrypter().decrypt(kv).unwrap_or_default()).warnings()
+        {
             comments.push(warning);
-            notes.push(Note::UnknownFields);
+            notes.push(note);
         }
         notes.into_iter().for_each(|note| self.notes.entry(note).or_default().push(identity.clone()));
         // A path can have a map's key, and a line break in that would end the comment.

@@ -42,6 +42,7 @@ pub(super) fn by_key(group: &Group) -> Option<Omission> {
         [&*group.resource, group.namespace, group.name].map(String::from_utf8_lossy);
     match (&*resource, &*namespace, &*name) {
         _ if !group.is_object() => Some(Omission::NotAnObject),
+        _ if group.removed().is_some() => Some(Omission::Removed),
         (
             "events" | "leases" | "leasecandidates" | "certificatesigningrequests" | "podcertificaterequests",
             ..,

@@ -16,13 +16,16 @@ use wire::etcdserverpb::{AlarmMember, AlarmType};
 use wire::leasepb::Lease;
 use wire::mvccpb::KeyValue;
 
-/// Returns why a value is not a Kubernetes object, if it should be one. Ciphertext is not examined.
+/// Returns why a value is not a Kubernetes object, if it should be one. Ciphertext and removed kinds are not examined.
 fn check_value(kv: &KeyValue) -> Result<(), String> {
     crate::later::require_uncompressed(&kv.value)?;
     crate::object::require_bounded(&kv.value)?;
     let value = &kv.value[..];
     if value.starts_with(PROTOBUF_PREFIX) {
-        codec::proto::check(value).map_err(|e| e.to_string())
+        match codec::proto::check(value) {
+            Err(error) if crate::object::removed_protobuf(value).is_none() => Err(error.to_string()),
+            _ => Ok(()),
+        }
     } else if value.starts_with(ENCRYPTED_PREFIX) || !kv.key.starts_with(REGISTRY.as_bytes()) {
         Ok(())
     } else if value.starts_with(CBOR_PREFIX) {

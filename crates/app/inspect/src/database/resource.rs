@@ -9,6 +9,7 @@
 
 use super::index::{History, Index};
 use apimachinery::catalog::{self, Resource};
+use apimachinery::removed;
 use indexmap::{IndexMap, IndexSet};
 use protocol::backup::Identity;
 use std::borrow::Cow;
@@ -37,6 +38,13 @@ impl Group<'_> {
     /// Reports whether the key holds an object that has an API, unlike another application's key or a master lease.
     pub fn is_object(&self) -> bool {
         self.root.is_some() && !matches!(&*self.resource, b"masterleases" | b"peerserverleases" | b"ranges")
+    }
+
+    /// Returns the key's resource if upstream has removed all its versions.
+    pub fn removed(&self) -> Option<&'static removed::Resource> {
+        removed::RESOURCES
+            .iter()
+            .find(|old| self.root.is_some() && old.resource.as_bytes() == &*self.resource)
     }
 }
 
@@ -115,7 +123,8 @@ impl<'a> Classifier<'a> {
             .map(|part| String::from_utf8_lossy(part).into_owned());
         let built_in =
             self.built_in.values().find(|known| group.root.is_some() && known.resource == resource);
-        let kind = built_in.map_or(&resource, |known| &known.kind).clone();
+        let kind = built_in.map(|known| &known.kind[..]).or(group.removed().map(|removed| removed.kind));
+        let kind = kind.unwrap_or(&resource).to_owned();
         Identity { key: key.to_vec(), resource, kind, namespace, name }
     }
 
@@ -134,10 +143,15 @@ impl<'a> Classifier<'a> {
             None if first.contains(&b'.') && !after_second.is_empty() => {
                 ([trim_slash(second), b".", trim_slash(first)].concat().into(), after_second)
             }
-            None => (
-                self.built_in.get(first).map_or(trim_slash(first), |known| known.resource.as_bytes()).into(),
-                after_first,
-            ),
+            None => {
+                let segment = trim_slash(first);
+                let removed = || removed::RESOURCES.iter().find(|old| old.key_segment.as_bytes() == segment);
+                let built_in = self.built_in.get(first).map(|known| &known.resource[..]);
+                (
+                    built_in.or_else(|| Some(removed()?.resource)).map_or(segment, str::as_bytes).into(),
+                    after_first,
+                )
+            }
         };
         let (namespace, name) = match split_segment(object) {
             (name, b"") => (&b""[..], name),
@@ -157,6 +171,7 @@ mod tests {
         for (key, resource, namespace) in [
             ("/registry/pods/default/web", "pods", "default"),
             ("/registry/minions/node1", "nodes", ""),
+            ("/registry/podsecuritypolicy/restricted", "podsecuritypolicies", ""),
             ("/registry/services/specs/shop/web", "services", "shop"),
             ("/registry/services/endpoints/shop/web", "endpoints", "shop"),
             ("/registry/apiregistration.k8s.io/apiservices/v1.apps", "apiservices", ""),

@@ -73,7 +73,8 @@ fn parse(data: &[u8]) -> (Vec<FieldSpan>, Option<Draft>) {
     let repaired = truncated::repair(data);
     let (mut spans, damage) = readable_spans(repaired.as_ref().map_or(data, |(short, _)| short));
     let has_wrong_wire_type = |span: &FieldSpan| {
-        !matches!(span.content, Content::Bool | Content::Other | Content::Unknown) && span.wire != 2
+        !matches!(span.content, Content::Bool | Content::Other | Content::Unknown | Content::Removed)
+            && span.wire != 2
     };
     let mistyped = spans.iter().position(has_wrong_wire_type).map(|index| Damage {
         offset: spans.split_off(index)[0].tag.start,
@@ -169,7 +170,7 @@ impl Object<'_> {
                 Some((NodeKind::Bytes { base64 }, text(bytes).unwrap_or_default()))
             }
             (_, Content::Message | Content::MapEntry) => None,
-            (_, Content::Other | Content::Unknown) => decoded(),
+            (_, Content::Other | Content::Unknown | Content::Removed) => decoded(),
         };
         found.unwrap_or_default()
     }

@@ -1,6 +1,6 @@
 //! Decodes a stored value for use outside etcdscope.
 
-use crate::object::require_bounded;
+use crate::object::{removed_kind, removed_protobuf, require_bounded};
 use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use crate::{decode, object_json};
 use apimachinery::catalog::{self, Gvk};
@@ -18,6 +18,11 @@ const KMS_PREFIX: &[u8] = b"k8s:enc:kms:";
 /// AES-CBC is not authenticated, so the wrong key can yield garbage instead of an error.
 fn wrong_key() -> ValueError {
     ValueError::Invalid("the decrypted value is not an object; the key may be wrong".into())
+}
+
+/// Returns the error for a plaintext value that the decoder has rejected.
+fn undecodable(plain: &[u8], message: String) -> ValueError {
+    removed_protobuf(plain).map_or(ValueError::Invalid(message), ValueError::Removed)
 }
 
 /// Decrypts the values of a file with the keys of an EncryptionConfiguration. The default has no keys.
@@ -79,11 +84,15 @@ impl Decrypter {
 
     /// Returns a warning if [`Decrypter::object`] lacks something that the value has.
     pub fn warning(&self, kv: &KeyValue) -> Option<String> {
-        crate::later::export_warning(&self.decrypt(kv).ok()?)
+        let warnings = crate::later::LostFields::of(&self.decrypt(kv).ok()?).warnings();
+        warnings.into_iter().map(|(_, text)| text).reduce(|first, second| format!("{first}; {second}"))
     }
 
     /// Checks that the value of a Kubernetes key is an object, and returns its type. This is several times faster than
     /// [`Decrypter::object`].
+    ///
+    /// # Errors
+    /// Why it cannot be decrypted or decoded; [`ValueError::Removed`] for a type that upstream no longer has.
     pub fn check(&self, kv: &KeyValue) -> Result<Gvk, ValueError> {
         let plain = self.decrypt(kv).map_err(|error| match error {
             // kube-apiserver's message does not say which key it lacks.
@@ -93,10 +102,13 @@ impl Decrypter {
         if plain.starts_with(PROTOBUF_PREFIX) {
             require_bounded(&plain).map_err(ValueError::Invalid)?;
             let envelope = proto::check(&plain).and_then(|()| proto::envelope(&plain));
-            return envelope.map(|envelope| envelope.gvk).map_err(|e| ValueError::Invalid(e.to_string()));
+            return envelope.map(|envelope| envelope.gvk).map_err(|e| undecodable(&plain, e.to_string()));
         }
         match object_json(&plain).map_err(ValueError::Invalid)? {
-            Some(object) => Ok(Gvk::of_json(&object)),
+            Some(object) => {
+                let gvk = Gvk::of_json(&object);
+                removed_kind(&gvk).map_or(Ok(gvk), |kind| Err(ValueError::Removed(kind)))
+            }
             None if kv.value.starts_with(ENCRYPTED_PREFIX) => Err(wrong_key()),
             None => Err(ValueError::Invalid("the value is not an object in protobuf, JSON or CBOR".into())),
         }
@@ -107,7 +119,7 @@ impl Decrypter {
     /// `key`, `revision`, and `value` or `valueBase64`.
     pub fn object(&self, kv: &KeyValue) -> Result<Json, ValueError> {
         let plain = self.decrypt(kv)?;
-        if let Some(mut object) = object_json(&plain).map_err(ValueError::Invalid)? {
+        if let Some(mut object) = object_json(&plain).map_err(|message| undecodable(&plain, message))? {
             if plain.starts_with(PROTOBUF_PREFIX) || !object.str_at("apiVersion").is_empty() {
                 object.set_at("metadata.resourceVersion", kv.mod_revision.to_string());
             }

@@ -47,6 +47,8 @@ pub enum Content {
     Bool,
     /// The schema has no field with this number, so decoding skips it.
     Unknown,
+    /// Like `Unknown`, for a field that only earlier releases have. The span's label is its name.
+    Removed,
     /// Anything else, and everything in JSON and CBOR.
     Other,
 }
@@ -303,7 +305,10 @@ impl SpanCollector<'_> {
                 ProtoStep::Wrapper { number, .. } => *number == n,
             });
             match step {
-                None => self.push(path, ("unknown", Content::Unknown), n, wire, at, depth),
+                None => {
+                    let removed = crate::removed::field(t.name, n).map(|name| (name, Content::Removed));
+                    self.push(path, removed.unwrap_or(("unknown", Content::Unknown)), n, wire, at, depth);
+                }
                 Some(ProtoStep::Wrapper { go_name, steps, .. }) => {
                     self.push(path, (go_name, Content::Message), n, wire, at, depth);
                     self.message(ty, steps, a, b, path, depth + 1)?;

@@ -1,4 +1,5 @@
-use apimachinery::catalog::{all, by_etcd_key, lookup};
+use apimachinery::catalog::{Gvk, all, by_etcd_key, lookup};
+use apimachinery::removed::minor_release;
 use apimachinery::schema::schema;
 
 #[test]
@@ -50,5 +51,13 @@ fn every_stored_kind_has_a_schema() {
             assert!(schema().kind(&g.group, &g.version, &g.kind).is_some(), "{g}");
         }
         assert!(schema().kind(&r.group, &r.version, &r.kind).is_some(), "{}", r.gvk());
+    }
+}
+
+#[test]
+fn the_schema_has_no_removed_kind() {
+    assert_eq!(minor_release(&Gvk::new("policy", "v1beta1", "PodSecurityPolicy")), Some(25));
+    for (group, version, kind, _) in schema().kinds() {
+        assert_eq!(minor_release(&Gvk::new(group, version, kind)), None, "{group}/{version} {kind}");
     }
 }

@@ -144,6 +144,8 @@ pub struct Value {
     pub error: Option<String>,
     /// The first protobuf fields that the schema lacks, as in `spec #99`. The YAML does not have them.
     pub unknown_fields: Vec<String>,
+    /// Likewise, those that upstream has removed and that are not empty, as in `spec.topologyKeys`.
+    pub removed_fields: Vec<String>,
     /// For a stored value: the stages that decode it, up to the one that failed.
     pub steps: Vec<DecodeStep>,
     /// For a completed write that has since been overwritten: the key and the newer revision.
