@@ -19,6 +19,7 @@ mod copy;
 mod export;
 mod file;
 mod past;
+mod release;
 mod startup;
 mod state;
 mod verify;

@@ -53,6 +53,25 @@ impl fmt::Display for MinorRelease {
     }
 }
 
+/// The releases of Kubernetes of which one probably wrote a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReleaseGuess {
+    pub first: MinorRelease,
+    /// `None` if it can be any later one.
+    pub last: Option<MinorRelease>,
+}
+
+impl fmt::Display for ReleaseGuess {
+    /// Formats as `1.30`, `1.22 to 1.24` or `1.37 or later`.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.last {
+            Some(last) if last == self.first => write!(f, "{last}"),
+            Some(last) => write!(f, "{} to {last}", self.first),
+            None => write!(f, "{} or later", self.first),
+        }
+    }
+}
+
 /// A kind, or one version of it, that an earlier release stored and the modelled one cannot read.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct RemovedKind {
