@@ -48,9 +48,10 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
     let mut census = Census {
         foreign_keys: foreign.filter_map(|entry| entry.live()).count() as u64,
         unaccounted: index.damaged_rows(),
+        release: state.release().await,
         ..Census::default()
     };
-    let mut tallies = BTreeMap::<String, Tally>::new();
+    let (mut tallies, mut removed) = (BTreeMap::<String, Tally>::new(), BTreeMap::<_, Vec<_>>::new());
     let mut count = |position: usize, kv: Result<KeyValue, ValueError>| {
         let (row, key) = (rows[position], key_of(rows[position]).unwrap_or_default());
         let resource = String::from_utf8_lossy(&state.group(key).resource).into_owned();
@@ -63,12 +64,15 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
             },
             false => Tally { is_opaque: true, ..Tally::default() },
         });
-        if let Some(error) = tally.count(row, kv, decrypter) {
-            census.failures.push(Failure { object: state.identity(key), error });
+        match tally.count(row, kv, &state) {
+            Some(ValueError::Removed(kind)) => removed.entry(kind).or_default().push(state.identity(key)),
+            Some(error) => census.failures.push(Failure { object: state.identity(key), error }),
+            None => {}
         }
     };
     backup.visit(&rows, &mut count).await;
     census.failures.sort_by(|a, b| a.object.key.cmp(&b.object.key));
+    census.removed = removed.into_iter().collect();
     let leftovers = backup.snapshot.summary.unused_space.as_ref().map(|space| space.copies);
     if leftovers > Some(0) {
         let new = || Tally { configured: decrypter.prefixes("secrets"), ..Tally::default() };
@@ -154,13 +158,15 @@ fn verdicts(census: &Census) -> Vec<KeyVerdict> {
 }
 
 impl Tally {
-    /// Counts a put. Returns the error of a live value that is damaged, or whose key the configuration lacks.
+    /// Counts a put. Returns the error of a live value that is damaged or of a removed type, or whose key the
+    /// configuration lacks.
     fn count(
         &mut self,
         row: &IndexedRow,
         kv: Result<KeyValue, ValueError>,
-        decrypter: &Decrypter,
+        state: &State,
     ) -> Option<ValueError> {
+        let decrypter = state.decrypter;
         let kv = match kv {
             Ok(kv) => kv,
             Err(error) => {
@@ -180,7 +186,7 @@ impl Tally {
             return None;
         }
         used.current += 1;
-        let error = match (!self.is_opaque).then(|| decrypter.check(&kv)) {
+        let error = match (!self.is_opaque).then(|| state.check(&kv)) {
             None => decrypter.check_key(&kv).err()?,
             Some(Ok(gvk)) => {
                 if row.revision > self.newest.0 {
@@ -191,6 +197,11 @@ impl Tally {
                     return None;
                 }
                 ValueError::OtherResource { prefix }
+            }
+            Some(Err(ValueError::Removed(kind))) => {
+                let version = kind.api_version.rsplit('/').next().unwrap_or_default();
+                *self.versions.entry(version.to_owned()).or_default() += 1;
+                return Some(ValueError::Removed(kind));
             }
             Some(Err(error)) => {
                 self.unknown += 1;
@@ -232,6 +243,10 @@ impl Tally {
             return None;
         }
         let (mut counts, mut written) = (self.versions.clone(), self.newest.1.clone());
+        if written.is_empty() {
+            // Only objects of a removed type remain, or none can be read.
+            written = counts.keys().next().cloned().unwrap_or_default();
+        }
         if let Some(definition) = state.definition(&self.key).await {
             for version in definition.status().stored_versions() {
                 counts.entry(version.to_owned()).or_default();

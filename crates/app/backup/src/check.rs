@@ -3,7 +3,7 @@
 use crate::State;
 use crate::past::{built_in, decode_as};
 use apimachinery::catalog::Gvk;
-use inspect::PROTOBUF_PREFIX;
+use apimachinery::codec::proto;
 use protocol::backup::ValueError;
 use wire::mvccpb::KeyValue;
 
@@ -12,15 +12,24 @@ impl State<'_> {
     /// that key. Returns its stored type. A custom resource is not compared with its definition.
     ///
     /// # Errors
-    /// Those of [`inspect::snapshot::Decrypter::check`], and [`ValueError::Invalid`] with the API server's message.
+    /// Those of [`inspect::snapshot::Decrypter::check`], and the API server's message if it cannot convert the value.
     pub fn check(&self, kv: &KeyValue) -> Result<Gvk, ValueError> {
-        let stored = self.decrypter.check(kv)?;
-        let Some(resource) = built_in(&self.group(&kv.key)) else { return Ok(stored) };
-        let plain = self.decrypter.decrypt(kv)?;
-        // Protobuf has already been checked against the schema of its own version.
-        if !(plain.starts_with(PROTOBUF_PREFIX) && stored == resource.gvk()) {
-            decode_as(resource, &plain)?;
+        let checked = self.decrypter.check(kv);
+        let Some(resource) = built_in(&self.group(&kv.key)) else { return checked };
+        let plain = self.decrypter.decrypt(kv).unwrap_or_default();
+        let envelope = proto::envelope(&plain).ok().map(|envelope| envelope.gvk);
+        // The key decides the kind, so only the version of a built-in resource can be unknown here.
+        let is_own_kind = envelope.as_ref().map(|stored| stored.kind == resource.kind);
+        match checked {
+            Err(ValueError::NotModelled(message)) if is_own_kind == Some(false) => {
+                Err(ValueError::Invalid(message))
+            }
+            // Protobuf has already been checked against the schema of its own version.
+            Ok(stored) if envelope != Some(resource.gvk()) => match decode_as(resource, &plain) {
+                Err(error) if is_own_kind == Some(true) => Err(ValueError::NotModelled(error.to_string())),
+                converted => converted.map(|_| stored),
+            },
+            checked => checked,
         }
-        Ok(stored)
     }
 }

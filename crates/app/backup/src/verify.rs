@@ -53,14 +53,18 @@ pub fn verify(backup: &Backup, census: &Census) -> Verification {
         missing_keys.into_iter().map(|(prefix, count)| Unchecked::MissingKey { prefix, count });
 
     let decrypted = |used: &KeyUse| used.current - used.failed - used.unchecked;
+    let objects: u64 = census.versions.iter().flat_map(|resource| &resource.counts).map(|(_, n)| n).sum();
+    let removed: u64 = census.removed.iter().map(|(_, objects)| objects.len() as u64).sum();
     Verification {
         damage: damage.into_iter().flatten().chain(suspect_keys.into_values()).collect(),
         unchecked: unchecked.into_iter().flatten().chain(missing_keys).collect(),
         passed: Some(Passed {
             revision: snapshot.summary.revision,
-            objects: census.versions.iter().flat_map(|resource| &resource.counts).map(|(_, n)| n).sum(),
+            objects: objects - removed,
             decrypted: encrypted().map(decrypted).sum(),
             foreign_keys: census.foreign_keys,
+            removed: census.removed.clone(),
+            release: census.release,
         }),
     }
 }

@@ -174,8 +174,8 @@ fn browse(file: &Bytes, serves: bool) -> Result<(), String> {
     Ok(())
 }
 
-/// Salvages a file as it is, and then with one page zeroed. If the file was intact, every value that is then certain must
-/// be one that it had.
+/// Salvages a file as it is, and then with one page zeroed. If the file was intact, every value that is then certain
+/// must be one that it had.
 fn salvage(file: &Bytes, mode: u8) {
     fn now<T>(work: impl Future<Output = T>) -> T {
         work.now_or_never().expect("the file is in memory")

@@ -1,8 +1,9 @@
 //! The sentences of the verdict on a backup.
 
-use crate::backup::stored_as;
+use crate::backup::{self, stored_as};
 use crate::headline::Tone;
 use crate::{T, msg, num, say};
+use protocol::backup::{ReleaseGuess, ValueError};
 use protocol::verification::{Damage, Passed, Unchecked, Verdict};
 
 /// Returns the verdict in one sentence, and how to draw it.
@@ -44,7 +45,7 @@ pub fn unchecked(t: T, unchecked: &Unchecked) -> String {
 
 /// Says what has passed, and what no verdict covers. The first sentence is the main one.
 pub fn passed(t: T, passed: &Passed) -> Vec<String> {
-    let Passed { revision, objects, decrypted, foreign_keys } = *passed;
+    let Passed { revision, objects, decrypted, foreign_keys, .. } = *passed;
     let sentences = [
         Some(match objects {
             0 => say!(t, msg::VERIFY_NO_OBJECTS, revision),
@@ -52,7 +53,20 @@ pub fn passed(t: T, passed: &Passed) -> Vec<String> {
         }),
         (decrypted > 0).then(|| say!(t, msg::VERIFY_DECRYPTED, n = num(decrypted))),
         (foreign_keys > 0).then(|| say!(t, msg::VERIFY_FOREIGN, n = num(foreign_keys))),
-        Some(t.s(msg::VERIFY_SCOPE).into()),
+        passed.release.map(|guess| release(t, guess)),
     ];
-    sentences.into_iter().flatten().collect()
+    let removed = passed.removed.iter().map(|(kind, objects)| {
+        let reason = backup::error(t, &ValueError::Removed(kind.clone()));
+        say!(t, msg::VERIFY_REMOVED, reason, names = backup::objects(objects))
+    });
+    sentences.into_iter().flatten().chain(removed).chain([t.s(msg::VERIFY_SCOPE).into()]).collect()
+}
+
+fn release(t: T, ReleaseGuess { first, last }: ReleaseGuess) -> String {
+    let first = first.to_string();
+    match last.map(|last| last.to_string()) {
+        Some(last) if last == first => say!(t, msg::VERIFY_RELEASE, first),
+        Some(last) => say!(t, msg::VERIFY_RELEASE_RANGE, first, last),
+        None => say!(t, msg::VERIFY_RELEASE_LATER, first),
+    }
 }

@@ -316,6 +316,10 @@ pub struct Census {
     /// The live values that could not be decrypted or decoded, in key order. Those that only lack a configuration or a
     /// KMS plugin are counted in [`KeyUse::unchecked`] instead.
     pub failures: Vec<Failure>,
+    /// The live objects whose types upstream has removed, by type. They are not failures.
+    pub removed: Vec<(RemovedKind, Vec<Identity>)>,
+    /// The release that probably wrote the file.
+    pub release: Option<ReleaseGuess>,
 }
 
 impl Census {

@@ -1,6 +1,6 @@
 //! The answer to "is this backup good?", which `etcdscope snapshot verify` and the page both show.
 
-use crate::backup::Failure;
+use crate::backup::{Failure, Identity, ReleaseGuess, RemovedKind};
 use serde::{Deserialize, Serialize};
 
 /// What checking a backup has found: its checksum, its pages, and each live value.
@@ -82,7 +82,6 @@ pub enum Unchecked {
 
 /// What a [`Verification`] has read without an error.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
 pub struct Passed {
     /// The file's latest revision, which is the one that is checked.
     pub revision: i64,
@@ -92,4 +91,8 @@ pub struct Passed {
     pub decrypted: u64,
     /// The number of keys outside Kubernetes' etcd prefix. Their values are not decoded.
     pub foreign_keys: u64,
+    /// The objects whose types upstream has removed, which therefore cannot be decoded. They are not among `objects`.
+    pub removed: Vec<(RemovedKind, Vec<Identity>)>,
+    /// The release of Kubernetes that probably wrote the file.
+    pub release: Option<ReleaseGuess>,
 }

@@ -1,10 +1,11 @@
 //! Decodes a stored value for use outside etcdscope.
 
+use crate::later::require_uncompressed;
 use crate::object::{removed_kind, removed_protobuf, require_bounded};
 use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use crate::{decode, object_json};
 use apimachinery::catalog::{self, Gvk};
-use apimachinery::codec::proto;
+use apimachinery::codec::proto::{self, ProtoError};
 use apimachinery::json::Json;
 use base64::Engine;
 use bytes::Bytes;
@@ -22,7 +23,14 @@ fn wrong_key() -> ValueError {
 
 /// Returns the error for a plaintext value that the decoder has rejected.
 fn undecodable(plain: &[u8], message: String) -> ValueError {
-    removed_protobuf(plain).map_or(ValueError::Invalid(message), ValueError::Removed)
+    let is_beyond_limits = require_uncompressed(plain).and_then(|()| require_bounded(plain)).is_err();
+    match removed_protobuf(plain) {
+        Some(kind) => ValueError::Removed(kind),
+        // Invalid JSON is not an error of the decoder, so it has exceeded its budget.
+        None if is_beyond_limits || plain.starts_with(b"{") => ValueError::NotModelled(message),
+        None if matches!(proto::check(plain), Err(ProtoError::NoKind(_))) => ValueError::NotModelled(message),
+        None => ValueError::Invalid(message),
+    }
 }
 
 /// Decrypts the values of a file with the keys of an EncryptionConfiguration. The default has no keys.
@@ -100,11 +108,11 @@ impl Decrypter {
             other => other,
         })?;
         if plain.starts_with(PROTOBUF_PREFIX) {
-            require_bounded(&plain).map_err(ValueError::Invalid)?;
+            require_bounded(&plain).map_err(ValueError::NotModelled)?;
             let envelope = proto::check(&plain).and_then(|()| proto::envelope(&plain));
             return envelope.map(|envelope| envelope.gvk).map_err(|e| undecodable(&plain, e.to_string()));
         }
-        match object_json(&plain).map_err(ValueError::Invalid)? {
+        match object_json(&plain).map_err(|message| undecodable(&plain, message))? {
             Some(object) => {
                 let gvk = Gvk::of_json(&object);
                 removed_kind(&gvk).map_or(Ok(gvk), |kind| Err(ValueError::Removed(kind)))

@@ -5,6 +5,7 @@ use super::status::text;
 use super::{Format, Input, Output, Reading, table};
 use crate::output::report;
 use crate::snapshot_file::{Failure, SnapshotFile, now};
+use apimachinery::json;
 use apimachinery::json::Json;
 use apimachinery::jsonpath::Template;
 use clap::ValueEnum;
@@ -83,6 +84,7 @@ pub fn run(options: &Options) -> Result<Output, Failure> {
             Err(error) => errors.push(format!("{}: {error}", text(key))),
         }
     }
+    let list = |objects| json!({"apiVersion": "v1", "items": (Json::Arr(objects)), "kind": "List"});
     let document = if is_single || objects.is_empty() { objects.pop() } else { Some(list(objects)) };
     let text = match (output, document) {
         (ObjectFormat::Plain(Format::Table), _) => tables.join("\n"),
@@ -154,13 +156,4 @@ fn decode(file: &SnapshotFile, decrypter: &Decrypter, row: &IndexedRow) -> Resul
         report(&format!("{}: warning: {warning}", text(&kv.key)));
     }
     Ok(object)
-}
-
-/// Wraps objects as kubectl does.
-fn list(objects: Vec<Json>) -> Json {
-    let mut list = Json::obj();
-    list.set_at("apiVersion", "v1");
-    list.set_at("items", Json::Arr(objects));
-    list.set_at("kind", "List");
-    list
 }

@@ -1,4 +1,4 @@
-//! Turns the words and flags that name objects into a selection, as kubectl does, and explains one that matches nothing.
+//! Selects objects as kubectl does, and explains a selection that matches nothing.
 
 use super::status::text;
 use crate::snapshot_file::{Failure, now};

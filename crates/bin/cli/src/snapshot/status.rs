@@ -1,8 +1,9 @@
 //! `etcdscope snapshot status`: a file's summary. docs/SNAPSHOTS.md describes its fields, which scripts rely on.
 
 use super::{Input, Output, Printer, table};
-use crate::snapshot_file::Failure;
+use crate::snapshot_file::{Failure, now};
 use inspect::snapshot::Snapshot;
+use protocol::backup::ReleaseGuess;
 use protocol::query::storage::{self, AlarmKind, Layout};
 use protocol::snapshot::Checksum;
 use serde::Serialize;
@@ -19,8 +20,8 @@ pub struct Options {
 }
 
 pub fn run(Options { input, printer }: &Options) -> Result<Output, Failure> {
-    let (file, _) = input.open(false)?;
-    let summary = Summary::new(&file.backup.snapshot);
+    let (file, decrypter) = input.open(false)?;
+    let summary = Summary::new(&file.backup.snapshot, now(file.state(None, &decrypter)?.release()));
     let doubt = match () {
         () if summary.undecodable.count > 0 => Some("some rows cannot be decoded"),
         () if summary.checksum == Checksum::Absent => Some("the file has no SHA-256"),
@@ -38,6 +39,7 @@ pub fn run(Options { input, printer }: &Options) -> Result<Output, Failure> {
 #[serde(rename_all = "camelCase")]
 pub struct Summary {
     pub version: String,
+    pub kubernetes: Option<String>,
     pub checksum: Checksum,
     pub revision: i64,
     pub compact_revision: i64,
@@ -148,7 +150,7 @@ fn unused_space(space: &storage::UnusedSpace) -> UnusedSpace {
 }
 
 impl Summary {
-    pub fn new(Snapshot { info, summary: db, .. }: &Snapshot) -> Summary {
+    pub fn new(Snapshot { info, summary: db, .. }: &Snapshot, release: Option<ReleaseGuess>) -> Summary {
         let sizes = |layout: &Layout| Sizes { size: layout.size, size_in_use: layout.size_in_use };
         let ranking = |list: &storage::Ranking| List { count: list.count, items: usages(&list.items) };
         let alarms = db.alarms.iter().map(|alarm| Alarm {
@@ -166,6 +168,7 @@ impl Summary {
         });
         Summary {
             version: info.version.clone(),
+            kubernetes: release.map(|guess| guess.to_string()),
             checksum: info.checksum,
             revision: db.revision,
             compact_revision: db.compacted,

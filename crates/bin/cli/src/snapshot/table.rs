@@ -72,6 +72,10 @@ fn properties(s: &Summary) -> String {
     let or = |text: String, default: &str| if text.is_empty() { default.to_owned() } else { text };
     let rows = [
         ("Cluster version:", or(s.version.clone(), "<unknown>")),
+        (
+            "Kubernetes:",
+            s.kubernetes.as_ref().map_or("<unknown>".to_owned(), |guess| format!("probably {guess}")),
+        ),
         ("SHA-256:", checksum.to_owned()),
         ("Revision:", s.revision.to_string()),
         ("Compact revision:", s.compact_revision.to_string()),

@@ -1,6 +1,7 @@
 //! `etcdscope snapshot verify`: one verdict on a backup, with an exit status for a scheduled job.
 
 use super::export::Failed;
+use super::status::text;
 use super::{Input, Printer, table};
 use crate::output::print;
 use crate::progress;
@@ -44,7 +45,19 @@ struct Report<'a> {
     verdict: Verdict,
     failed: Vec<Finding>,
     not_checked: Vec<Finding>,
-    passed: Option<&'a Passed>,
+    /// `None` if the file cannot be opened.
+    passed: Option<Counts>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Counts {
+    revision: i64,
+    objects: u64,
+    decrypted: u64,
+    foreign_keys: u64,
+    removed: Vec<Failed>,
+    kubernetes: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -69,7 +82,7 @@ pub fn run(Options { input, printer, quiet }: &Options) -> Result<i32, String> {
         verdict: verification.verdict(),
         failed: verification.damage.iter().map(failed).collect(),
         not_checked: verification.unchecked.iter().map(not_checked).collect(),
-        passed: verification.passed.as_ref(),
+        passed: verification.passed.as_ref().map(counts),
     };
     let is_silent = *quiet && report.verdict == Verdict::Good;
     print(&if is_silent {
@@ -82,6 +95,15 @@ pub fn run(Options { input, printer, quiet }: &Options) -> Result<i32, String> {
         Verdict::Damaged => 1,
         Verdict::NotFullyChecked => 3,
     })
+}
+
+fn counts(passed: &Passed) -> Counts {
+    let Passed { revision, objects, decrypted, foreign_keys, ref removed, release } = *passed;
+    let removed = removed.iter().flat_map(|(kind, objects)| {
+        objects.iter().map(|object| Failed { key: text(&object.key), error: kind.to_string() })
+    });
+    let kubernetes = release.map(|guess| guess.to_string());
+    Counts { revision, objects, decrypted, foreign_keys, removed: removed.collect(), kubernetes }
 }
 
 fn failed(damage: &Damage) -> Finding {

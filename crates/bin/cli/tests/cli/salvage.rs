@@ -1,4 +1,4 @@
-//! Damages a snapshot that upstream wrote (`tests/conformance/snapshots/record.sh salvage`), and gets back what is left.
+//! Damages a snapshot of upstream (`tests/conformance/snapshots/record.sh salvage`), and gets back what is left.
 //!
 //! In the namespace `shop`, the ConfigMap `large` takes several pages, and `compacted-N` were deleted before the last
 //! compaction. After it, `deleted` was deleted and `changed` was labelled.

@@ -58,6 +58,11 @@ fn what_cannot_be_judged_is_not_called_damaged() {
         printf 'k8s\0\n\x0c\n\x02v1\x12\x06Gadget\x12\0' | etcdctl put /registry/gadgets/a";
     folder.make("", script);
     assert_eq!(verify(&folder, "made.db"), (3, json!([[], ["kms", "notModelled"]])));
+    // The API server could not serve either of these as a ConfigMap.
+    for value in [r"k8s\0\n\x0c\n\x02v1\x12\x06Gadget\x12\0", r"k8s\0\n\x0c\n\x02v1\x12\x06Secret\x12\0"] {
+        folder.make("", &format!("printf '{value}' | etcdctl put /registry/configmaps/default/a"));
+        assert_eq!(verify(&folder, "made.db"), (1, json!([["values"], []])), "{value}");
+    }
 }
 
 #[test]
