@@ -13,6 +13,10 @@ use protocol::backup::{Census, Failure, Identity, KeyUse, KeyVerdict, ResourceVe
 use std::collections::BTreeMap;
 use wire::mvccpb::KeyValue;
 
+/// Why kube-apiserver rejects a value in plaintext.
+const NO_IDENTITY: &str =
+    "no matching prefix found: it is plaintext, and its resource has no identity provider";
+
 /// What has been counted of one resource.
 #[derive(Default)]
 struct Tally {
@@ -22,6 +26,8 @@ struct Tally {
     is_opaque: bool,
     /// The prefixes of the keys that the configuration has for it.
     configured: Vec<String>,
+    /// Whether the configuration has no providers for it, or has `identity` among them.
+    reads_plaintext: bool,
     /// Whether its name in a configuration is certain, so that a key that is not `configured` is an error.
     has_known_name: bool,
     /// By prefix and key ID.
@@ -59,6 +65,7 @@ pub async fn census(backup: &Backup, decrypter: &Decrypter) -> Census {
             true => Tally {
                 key: key.to_vec(),
                 configured: decrypter.prefixes(resource),
+                reads_plaintext: decrypter.reads_plaintext(resource),
                 has_known_name: has_known_name(&state.group(key)),
                 ..Tally::default()
             },
@@ -178,7 +185,8 @@ impl Tally {
             decrypter.prefix(&kv).map(|prefix| (prefix.text, prefix.is_ambiguous)).unwrap_or_default();
         let key_id = encryption::layout(&kv.value, None).key_id.unwrap_or_default();
         let lacks_key_id = prefix.starts_with("k8s:enc:kms:v2:") && key_id.is_empty();
-        let is_configured = prefix.is_empty() || !self.has_known_name || self.configured.contains(&prefix);
+        let is_configured = !self.has_known_name
+            || if prefix.is_empty() { self.reads_plaintext } else { self.configured.contains(&prefix) };
         let used = self.uses.entry((prefix.clone(), key_id)).or_default();
         used.ambiguous += u64::from(is_ambiguous);
         if !row.current {
@@ -193,10 +201,11 @@ impl Tally {
                     self.newest = (row.revision, gvk.version.clone());
                 }
                 *self.versions.entry(gvk.version).or_default() += 1;
-                if is_configured {
-                    return None;
+                match () {
+                    () if is_configured => return None,
+                    () if prefix.is_empty() => ValueError::MissingKey { prefix, message: NO_IDENTITY.into() },
+                    () => ValueError::OtherResource { prefix },
                 }
-                ValueError::OtherResource { prefix }
             }
             Some(Err(ValueError::Removed(kind))) => {
                 let version = kind.api_version.rsplit('/').next().unwrap_or_default();
@@ -205,7 +214,12 @@ impl Tally {
             }
             Some(Err(error)) => {
                 self.unknown += 1;
-                error
+                match error {
+                    ValueError::Invalid(message) if !prefix.is_empty() => {
+                        ValueError::Ciphertext { prefix, message }
+                    }
+                    other => other,
+                }
             }
         };
         let has_failed = !matches!(error, ValueError::NoConfiguration(_) | ValueError::Kms(_));

@@ -85,17 +85,26 @@ fn write_text(mut out: impl Write + IsTerminal, text: &str) -> io::Result<()> {
 /// The write fails, for another reason than a closed pipe.
 pub fn print(text: &str) -> Result<(), String> {
     progress::before_output(text.as_bytes());
-    match write_text(io::stdout(), text) {
+    unless_closed(write_text(io::stdout(), text))
+}
+
+/// Writes the output of a simulated terminal to standard output, unchanged and at once. Ignores any error.
+pub fn print_raw(data: &[u8]) {
+    let _ = try_print_raw(data);
+}
+
+/// Like [`print_raw`], but fails as [`print()`] does.
+pub fn try_print_raw(data: &[u8]) -> Result<(), String> {
+    progress::before_output(data);
+    let mut out = io::stdout();
+    unless_closed(out.write_all(data).and_then(|()| out.flush()))
+}
+
+fn unless_closed(written: io::Result<()>) -> Result<(), String> {
+    match written {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),
         _ => Ok(()),
     }
-}
-
-/// Writes the output of a simulated terminal to standard output, unchanged and at once. Ignores a closed pipe.
-pub fn print_raw(data: &[u8]) {
-    progress::before_output(data);
-    let mut out = io::stdout();
-    let _ = out.write_all(data).and_then(|()| out.flush());
 }
 
 /// Writes text to standard error, and ignores a closed pipe.

@@ -12,6 +12,9 @@ use std::ops::RangeInclusive;
 /// What to do about a file whose pages cannot be read.
 pub const SALVAGE_HINT: &str =
     "To get what is left of it, use `etcdscope snapshot list` or `export` with --salvage";
+const WRONG_CHECKSUM: &str = "the SHA-256 checksum does not match";
+/// The size of the two meta pages, in bytes. A file that has no more cannot have a row.
+const MIN_SIZE: u64 = 8192;
 /// The most damaged pages, ranges of revisions or keys that are named.
 const MAX_NAMED: usize = 10;
 
@@ -45,8 +48,8 @@ pub struct Flaws {
     pub has_wrong_checksum: bool,
     /// Whether some rows are so damaged that their keys are unknown.
     pub has_keyless_rows: bool,
-    /// Whether a page is invalid, missing or zeroed.
-    pub has_damaged_pages: bool,
+    /// Whether a page is invalid, missing or zeroed, or stray bytes follow the last.
+    pub has_other_damage: bool,
 }
 
 impl Flaws {
@@ -55,7 +58,7 @@ impl Flaws {
         Flaws {
             has_wrong_checksum: self.has_wrong_checksum || other.has_wrong_checksum,
             has_keyless_rows: self.has_keyless_rows || other.has_keyless_rows,
-            has_damaged_pages: self.has_damaged_pages || other.has_damaged_pages,
+            has_other_damage: self.has_other_damage || other.has_other_damage,
         }
     }
 }
@@ -89,25 +92,31 @@ impl SnapshotFile {
     pub fn salvage(path: &str) -> Result<SnapshotFile, Failure> {
         let (name, source) = source(path, Source::open_damaged)?;
         match SnapshotFile::scan(name.clone(), source.clone()) {
-            Ok(file) if !file.flaws.has_keyless_rows && !file.flaws.has_damaged_pages => {
-                report(&format!("{name}: no damaged page was found, so the file is read as usual"));
-                file.report_flaws();
+            Ok(file)
+                if file.backup.snapshot.info.checksum == Checksum::Valid
+                    && file.flaws == Flaws::default() =>
+            {
+                report(&format!(
+                    "{name}: the SHA-256 matches and no page is damaged, so there is nothing to salvage"
+                ));
                 return Ok(file);
             }
+            Ok(file) if file.flaws.has_wrong_checksum => report(&format!("{name}: {WRONG_CHECKSUM}")),
             Ok(_) | Err(Failure::Unreadable { .. }) => {}
             Err(failure) => return Err(failure),
         }
         progress::show_now("Searching every page");
         let size = source.size;
-        let backup =
-            now(Backup::salvage(Box::new(source), size)).map_err(|error| match failure(&name, error) {
+        let backup = now(Backup::salvage(Box::new(source), size)).map_err(|error| {
+            match failure(&name, size, error) {
                 Failure::Unreadable { error, .. } => {
                     Failure::Data(format!("{name}: no row is left in it; {error}"))
                 }
                 other => other,
-            })?;
+            }
+        })?;
         backup.snapshot.salvage.iter().for_each(|salvage| report(&format!("{name}: {}", missing(salvage))));
-        Ok(SnapshotFile { name, backup, flaws: Flaws { has_damaged_pages: true, ..Flaws::default() } })
+        Ok(SnapshotFile { name, backup, flaws: Flaws { has_other_damage: true, ..Flaws::default() } })
     }
 
     fn scan(name: String, source: Source) -> Result<SnapshotFile, Failure> {
@@ -115,12 +124,14 @@ impl SnapshotFile {
             (source.size, |percent| progress::show(|| format!("Reading the snapshot: {percent}%")));
         let opened = now(Backup::open(Box::new(source), size, show));
         progress::clear();
-        let backup = opened.map_err(|error| failure(&name, error))?;
+        let backup = opened.map_err(|error| failure(&name, size, error))?;
         let snapshot = &backup.snapshot;
         let flaws = Flaws {
             has_wrong_checksum: snapshot.info.checksum == Checksum::Mismatch,
             has_keyless_rows: snapshot.model.index().damaged_rows() > 0,
-            has_damaged_pages: snapshot.flaws.invalid_meta.is_some() || !snapshot.flaws.zeroed.is_empty(),
+            has_other_damage: snapshot.stray_bytes > 0
+                || snapshot.flaws.invalid_meta.is_some()
+                || !snapshot.flaws.zeroed.is_empty(),
         };
         Ok(SnapshotFile { name, backup, flaws })
     }
@@ -148,7 +159,10 @@ impl SnapshotFile {
             }),
             (rows > 0)
                 .then(|| format!("the keys of {rows} damaged rows are unknown, so objects can be missing")),
-            self.flaws.has_wrong_checksum.then(|| "the SHA-256 checksum does not match".to_owned()),
+            (snapshot.stray_bytes > 0).then(|| {
+                format!("the {} bytes after the database are not its SHA-256", snapshot.stray_bytes)
+            }),
+            self.flaws.has_wrong_checksum.then(|| WRONG_CHECKSUM.to_owned()),
         ];
         messages.iter().flatten().for_each(|message| report(&format!("{}: {message}", self.name)));
     }
@@ -191,15 +205,38 @@ fn source(path: &str, open: fn(&str) -> Result<Source, source::Error>) -> Result
     }
 }
 
-fn failure(name: &str, error: OpenError) -> Failure {
+fn failure(name: &str, size: u64, error: OpenError) -> Failure {
     match error {
         OpenError::Read(_) => Failure::Input(format!("{name}: {error}")),
         OpenError::Invalid(snapshot::OpenError::Other(_) | snapshot::OpenError::NotEtcd(..)) => {
             Failure::OtherFormat(format!("{name}: {error}"))
         }
         OpenError::Invalid(_) => {
-            Failure::Unreadable { name: name.into(), error: error.to_string(), has_pages: true }
+            Failure::Unreadable { name: name.into(), error: error.to_string(), has_pages: size > MIN_SIZE }
         }
+    }
+}
+
+/// What a salvaged file lacks, for JSON and YAML.
+#[derive(serde::Serialize)]
+pub struct Missing {
+    errors: Vec<String>,
+    /// The first and the last of each range. The last is `None` if it is unknown.
+    revisions: Vec<[Option<i64>; 2]>,
+    keys: Vec<String>,
+}
+
+impl Missing {
+    /// Returns `None` unless the state's file was salvaged.
+    pub fn of(state: &State) -> Option<Missing> {
+        let Salvage { errors, lost_revisions, torn_keys, .. } = state.backup.snapshot.salvage.as_ref()?;
+        let ends =
+            |range: &RangeInclusive<i64>| [range.start(), range.end()].map(|&n| (n < i64::MAX).then_some(n));
+        Some(Missing {
+            errors: errors.iter().map(ToString::to_string).collect(),
+            revisions: lost_revisions.iter().map(ends).collect(),
+            keys: torn_keys.iter().map(|key| String::from_utf8_lossy(key).into_owned()).collect(),
+        })
     }
 }
 
@@ -211,6 +248,7 @@ fn missing(salvage: &Salvage) -> String {
         Vec::from_iter(named).join(separator)
     }
     let range = |range: &RangeInclusive<i64>| match (*range.start(), *range.end()) {
+        (..=1, i64::MAX) => "any".to_owned(),
         (first, i64::MAX) => format!("{first} and later"),
         (first, last) if first == last => first.to_string(),
         (first, last) => format!("{first} to {last}"),
@@ -218,11 +256,11 @@ fn missing(salvage: &Salvage) -> String {
     let Salvage { errors, lost_revisions, torn_keys, invalid_rows, .. } = salvage;
     let torn = torn_keys.iter().map(|key| String::from_utf8_lossy(key).into_owned());
     let lines = [
-        Some("the file is damaged, and was salvaged".to_owned()),
+        Some("salvaged what its pages still hold".to_owned()),
         (!errors.is_empty()).then(|| some(errors.iter().map(ToString::to_string), "\n")),
         (*invalid_rows > 0).then(|| format!("Rows that cannot be decoded: {invalid_rows}")),
         Some(match lost_revisions.is_empty() {
-            true => "No revision is missing.".to_owned(),
+            true => "No revision is known to be missing.".to_owned(),
             false => format!(
                 "Revisions that can be missing: {}\nAn object that one of them wrote or deleted is absent, uncertain, or \
                  in an earlier state.",
@@ -239,5 +277,8 @@ fn missing(salvage: &Salvage) -> String {
 pub fn decrypter(path: Option<&str>) -> Result<Decrypter, Failure> {
     let Some(path) = path else { return Ok(Decrypter::default()) };
     let text = std::fs::read_to_string(path).map_err(|e| e.to_string());
+    if text.as_ref().is_ok_and(|text| text.trim().is_empty()) {
+        report(&format!("warning: {path} is empty, so nothing is decrypted"));
+    }
     text.and_then(|text| Decrypter::new(&text)).map_err(|e| Failure::Input(format!("{path}: {e}")))
 }

@@ -78,7 +78,9 @@ pub fn error(t: T, error: &ValueError) -> String {
     match error {
         ValueError::NoConfiguration(_) => t.s(msg::BACKUP_ERROR_CONFIG).into(),
         ValueError::Kms(_) => t.s(msg::BACKUP_ERROR_KMS).into(),
-        ValueError::MissingKey { .. } | ValueError::NotModelled(_) => error.to_string(),
+        ValueError::MissingKey { .. } | ValueError::Ciphertext { .. } | ValueError::NotModelled(_) => {
+            error.to_string()
+        }
         ValueError::Foreign => t.s(msg::BACKUP_ERROR_FOREIGN).into(),
         ValueError::OtherResource { .. } => t.s(msg::BACKUP_ERROR_OTHER_RESOURCE).into(),
         ValueError::Removed(kind) => removed(t, kind),

@@ -20,11 +20,11 @@ pub fn damage(t: T, damage: &Damage) -> String {
     match damage {
         Damage::Unreadable(error) => say!(t, msg::VERIFY_UNREADABLE, error),
         Damage::Checksum => t.s(msg::SNAPSHOT_CHECKSUM).into(),
+        Damage::StrayBytes(count) => say!(t, msg::VERIFY_STRAY, n = num(*count)),
         Damage::MetaPage(page) => say!(t, msg::VERIFY_META, page),
         Damage::Freelist(error) => say!(t, msg::VERIFY_FREELIST, error),
         Damage::Rows(count) => say!(t, msg::VERIFY_ROWS, n = num(*count)),
         Damage::Values(failures) => say!(t, msg::BACKUP_FAILED, n = num(failures.len() as u64)),
-        Damage::SuspectKey(prefix) => say!(t, msg::VERIFY_SUSPECT_KEY, key = stored_as(t, prefix)),
     }
 }
 
@@ -34,6 +34,13 @@ pub fn unchecked(t: T, unchecked: &Unchecked) -> String {
         Unchecked::NoChecksum => t.s(msg::VERIFY_NO_CHECKSUM).into(),
         Unchecked::ZeroedPages { count, first } => say!(t, msg::VERIFY_ZEROED, n = num(*count), page = first),
         Unchecked::NoConfiguration(count) => say!(t, msg::VERIFY_NO_KEYS, n = num(*count)),
+        Unchecked::Empty => t.s(msg::VERIFY_EMPTY).into(),
+        Unchecked::WrongKey { prefix, count } => {
+            say!(t, msg::VERIFY_WRONG_KEY, n = num(*count), key = stored_as(t, prefix))
+        }
+        Unchecked::MissingKey { prefix, count } if prefix.is_empty() => {
+            say!(t, msg::VERIFY_NO_IDENTITY, n = num(*count))
+        }
         Unchecked::MissingKey { prefix, count } => {
             say!(t, msg::VERIFY_MISSING_KEY, n = num(*count), key = stored_as(t, prefix))
         }
@@ -51,6 +58,7 @@ pub fn passed(t: T, passed: &Passed) -> Vec<String> {
             0 => say!(t, msg::VERIFY_NO_OBJECTS, revision),
             _ => say!(t, msg::VERIFY_OBJECTS, n = num(objects), revision),
         }),
+        Some(t.s(if passed.has_valid_checksum { msg::VERIFY_CHECKSUM } else { msg::VERIFY_PAGES }).into()),
         (decrypted > 0).then(|| say!(t, msg::VERIFY_DECRYPTED, n = num(decrypted))),
         (foreign_keys > 0).then(|| say!(t, msg::VERIFY_FOREIGN, n = num(foreign_keys))),
         passed.release.map(|guess| release(t, guess)),

@@ -95,6 +95,8 @@ pub enum ValueError {
     Kms(String),
     /// The configuration has no key for the value's prefix. `message` is the transformer's.
     MissingKey { prefix: String, message: String },
+    /// The key with the value's prefix does not decrypt it to an object. Only a [`Census`] tells this from `Invalid`.
+    Ciphertext { prefix: String, message: String },
     /// The value may be intact, but has a kind or an encoding that the modelled release lacks, or is too large.
     NotModelled(String),
     /// The key has a selected namespace as a path segment, but not where Kubernetes would put it.
@@ -118,8 +120,9 @@ impl fmt::Display for ValueError {
                 f,
                 "the value is encrypted ({prefix}) with a key that only the cluster's KMS plugin can decrypt"
             ),
+            ValueError::MissingKey { prefix, message } if prefix.is_empty() => f.write_str(message),
             ValueError::MissingKey { prefix, message } => write!(f, "{message} ({prefix})"),
-            ValueError::NotModelled(message) => f.write_str(message),
+            ValueError::Ciphertext { message, .. } | ValueError::NotModelled(message) => f.write_str(message),
             ValueError::Foreign => f.write_str(
                 "it seems to belong to the namespace, but is not stored where Kubernetes keeps its objects",
             ),

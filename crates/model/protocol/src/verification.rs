@@ -49,6 +49,8 @@ pub enum Damage {
     Unreadable(String),
     /// The SHA-256 does not match.
     Checksum,
+    /// This many bytes follow the database, and are not its SHA-256. That was cut short, or something was appended.
+    StrayBytes(u64),
     /// This meta page is invalid, so the file was read through the other.
     MetaPage(u64),
     /// The stored freelist fails bbolt's integrity check, first with this untranslated error.
@@ -57,8 +59,6 @@ pub enum Damage {
     Rows(u64),
     /// These live values cannot be decrypted, decoded or converted. They are in key order.
     Values(Vec<Failure>),
-    /// All live values with this prefix are among those, so the configuration's key of that name may be another.
-    SuspectKey(String),
 }
 
 /// A check that could not be made.
@@ -70,8 +70,13 @@ pub enum Unchecked {
     ZeroedPages { count: u64, first: u64 },
     /// This many live values are encrypted, and no configuration was supplied.
     NoConfiguration(u64),
-    /// The configuration lacks the key with this prefix for the resources of this many live values.
+    /// The configuration lacks the key with this prefix for the resources of this many live values. For an empty
+    /// prefix, it lacks the provider `identity`.
     MissingKey { prefix: String, count: u64 },
+    /// None of several live values with this prefix can be read, so the configuration has another key of that name.
+    WrongKey { prefix: String, count: u64 },
+    /// The file has no live key, so there is nothing to check.
+    Empty,
     /// This many live values can be decrypted only by the cluster's KMS plugin.
     Kms(u64),
     /// These live values have a kind or an encoding that the modelled release does not know, or are too large.
@@ -85,6 +90,8 @@ pub enum Unchecked {
 pub struct Passed {
     /// The file's latest revision, which is the one that is checked.
     pub revision: i64,
+    /// Whether the file has a SHA-256 that matches.
+    pub has_valid_checksum: bool,
     /// The number of objects that were decoded.
     pub objects: u64,
     /// The number of values that were decrypted.

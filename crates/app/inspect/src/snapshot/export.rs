@@ -49,12 +49,22 @@ impl Decrypter {
 
     /// Returns the prefix of each key that the configuration has for a resource, such as `widgets.example.com`.
     pub fn prefixes(&self, resource: &str) -> Vec<String> {
+        self.all_prefixes(resource).into_iter().filter(|prefix| !prefix.is_empty()).collect()
+    }
+
+    /// Reports whether kube-apiserver would accept a resource's plaintext values with this configuration.
+    pub fn reads_plaintext(&self, resource: &str) -> bool {
+        let all = self.all_prefixes(resource);
+        all.is_empty() || all.iter().any(String::is_empty)
+    }
+
+    /// That of `identity` is empty.
+    fn all_prefixes(&self, resource: &str) -> Vec<String> {
         let (resource, group) = resource.split_once('.').unwrap_or_else(|| {
             let built_in = catalog::all().iter().find(|known| known.resource == resource);
             (resource, built_in.map_or("", |known| &known.group))
         });
-        let all = self.0.iter().flat_map(|map| map.lookup(group, resource).prefixes());
-        all.filter(|prefix| !prefix.is_empty()).collect()
+        self.0.iter().flat_map(|map| map.lookup(group, resource).prefixes()).collect()
     }
 
     /// Returns the prefix that names the provider and the key of a value, or `None` for plaintext.

@@ -22,7 +22,10 @@ pub enum OtherFormat {
 }
 
 /// Each format with the offset and the bytes of its signature.
-const SIGNATURES: [(usize, &[u8], OtherFormat); 12] = [
+const SIGNATURES: [(usize, &[u8], OtherFormat); 14] = [
+    // One layer of these two has already been extracted.
+    (0, b"\x1f\x8b", OtherFormat::Archive("gzip file within an archive")),
+    (0, b"PK\x03\x04", OtherFormat::Archive("zip file within an archive")),
     (0, b"SQLite format 3\0", OtherFormat::Sqlite),
     (257, b"ustar", OtherFormat::Archive("tar archive")),
     (0, b"7z\xbc\xaf\x27\x1c", OtherFormat::Archive("7z archive")),

@@ -35,6 +35,8 @@ pub struct Snapshot {
     pub summary: Database,
     /// What is wrong with its pages, although they can be read. Zeroed pages are not listed if the checksum is valid.
     pub flaws: bolt::read::Flaws,
+    /// The number of bytes after the database, if they are neither a SHA-256 nor whole sectors, and otherwise 0.
+    pub stray_bytes: u64,
     /// What is missing, if the file was read by a [`Salvager`].
     pub salvage: Option<Salvage>,
 }

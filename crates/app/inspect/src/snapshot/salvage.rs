@@ -4,8 +4,10 @@
 //! revision is therefore its best known state. But a free page can hold the last put of a key whose deletion has been
 //! compacted, so an object from a page that the tree does not reach is *uncertain*.
 
+use super::scan::SECTOR;
 use super::{OpenError, OtherFormat, Snapshot};
 use crate::database::{ContentsBuilder, History, IndexedRow, Model, REVISION_SIZE};
+use apimachinery::codec::spans::{self, Content, FieldSpan};
 use bolt::read::salvage::{self, Bounds, Finding, FoundRow, Lost};
 use bolt::read::{self, Flaws};
 use bytes::Bytes;
@@ -42,14 +44,15 @@ pub struct Salvage {
 struct Place {
     /// The position of its `KeyValue` in the file, in bytes.
     offset: u64,
-    is_reached: bool,
+    /// Whether the tree reaches it, and its value shows no sign of damage.
+    is_trusted: bool,
 }
 
 impl Salvage {
-    /// Reports whether `put` may not be the last value of its key: that key may have been deleted long ago, or is known
-    /// to have a later row.
+    /// Reports whether `put` may not be the last value of its key: that key may have been deleted long ago, it is known
+    /// to have a later row, or the value looks damaged.
     pub fn is_uncertain(&self, history: History, put: &IndexedRow) -> bool {
-        !self.rows[&put.bucket_key()].is_reached || self.torn_keys.contains(history.key)
+        !self.rows[&put.bucket_key()].is_trusted || self.torn_keys.contains(history.key)
     }
 
     pub(super) fn offset(&self, row: &IndexedRow) -> u64 {
@@ -65,8 +68,8 @@ pub struct Salvager {
     errors: IndexSet<read::Error>,
     /// The highest revision for which the tree lacks rows.
     last_lost: Option<i64>,
-    /// The damaged rows of the tree whose etcd keys can be read.
-    torn: Vec<(BucketKey, Vec<u8>)>,
+    /// The damaged rows of the tree whose etcd keys can be read, each with its revision if that can too.
+    torn: Vec<(Option<BucketKey>, Vec<u8>)>,
 }
 
 impl Salvager {
@@ -144,27 +147,37 @@ impl Salvager {
     fn add_revision(&mut self, row: &FoundRow) {
         let is_reached = row.bucket.is_some();
         let Some(at) = BucketKey::from_bytes(&row.key) else {
-            self.salvage.invalid_rows += u64::from(is_reached);
+            if is_reached {
+                self.add_invalid(row.key.get(..REVISION_SIZE).and_then(BucketKey::from_bytes), row);
+            }
             return;
         };
         // Beyond the last loss, the tree is complete. A row that it lacks there has been compacted.
-        if !is_reached && (self.last_lost < Some(at.rev.main) || self.salvage.rows.contains_key(&at)) {
+        if !is_reached && self.last_lost < Some(at.rev.main) || self.salvage.rows.contains_key(&at) {
             return;
         }
         // The marker of a restore with `--bump-revision` is empty.
-        let is_valid = |kv: KeyValue| {
+        let is_valid = |kv: &KeyValue| {
             row.value.is_empty() || !kv.key.is_empty() && (at.tombstone || kv.mod_revision == at.rev.main)
         };
-        if row.is_whole && KeyValue::decode(row.value.clone()).is_ok_and(is_valid) {
-            if self.salvage.rows.insert(at, Place { offset: row.offset, is_reached }).is_none() {
+        match KeyValue::decode(row.value.clone()).ok().filter(|kv| row.is_whole && is_valid(kv)) {
+            Some(kv) => {
+                let is_trusted = is_reached && !looks_damaged(&kv.value);
+                self.salvage.rows.insert(at, Place { offset: row.offset, is_trusted });
                 self.contents.add(Bucket::Key.name().as_bytes(), &row.key, &row.value);
             }
-        } else if is_reached {
-            self.torn.extend(take_bytes(&mut &row.value[..], KEY_TAG).map(|key| (at, key.to_vec())));
-            if row.is_whole {
-                self.salvage.invalid_rows += 1;
-                self.lose(at.rev.main..=at.rev.main);
-            }
+            None if is_reached => self.add_invalid(Some(at), row),
+            None => {}
+        }
+    }
+
+    /// Records a row of the tree that cannot be used. `at` is its revision, if that can be read.
+    fn add_invalid(&mut self, at: Option<BucketKey>, row: &FoundRow) {
+        self.torn.extend(take_bytes(&mut &row.value[..], KEY_TAG).map(|key| (at, key.to_vec())));
+        // The loss of a row that is not whole has been reported with its page.
+        if row.is_whole {
+            self.salvage.invalid_rows += 1;
+            self.lose(at.map_or(1..=i64::MAX, |at| at.rev.main..=at.rev.main));
         }
     }
 
@@ -185,13 +198,25 @@ impl Salvager {
         salvage.lost_revisions = merged(salvage.lost_revisions);
         let model = Model::new(bolt::Database::new(), contents.finish(), REVISION_SIZE as u32);
         let newest = |key: &[u8]| Some(model.index().history(key)?.rows().next_back()?.bucket_key());
-        salvage.torn_keys =
-            torn.into_iter().filter(|(at, key)| newest(key) < Some(*at)).map(|(_, key)| key).collect();
+        salvage.torn_keys = torn
+            .into_iter()
+            .filter(|(at, key)| at.is_none() || newest(key) < *at)
+            .map(|(_, key)| key)
+            .collect();
         let summary = model.summary();
         let version = model.cluster_version().to_owned();
         let info = FileInfo { size, version, revisions: [summary.revision; 2], ..FileInfo::default() };
-        Ok(Snapshot { info, model, summary, flaws: Flaws::default(), salvage: Some(salvage) })
+        Ok(Snapshot { info, model, summary, flaws: Flaws::default(), stray_bytes: 0, salvage: Some(salvage) })
     }
+}
+
+/// Reports whether a value has a disk sector's worth of zeros, or a string that is not UTF-8. Both are valid but rare.
+fn looks_damaged(value: &[u8]) -> bool {
+    let is_garbled = |span: &FieldSpan| {
+        span.content == Content::Text && str::from_utf8(&value[span.value.clone()]).is_err()
+    };
+    value.split(|byte| *byte != 0).any(|zeros| zeros.len() >= SECTOR as usize)
+        || spans::spans(value).is_ok_and(|spans| spans.iter().any(is_garbled))
 }
 
 /// Returns the main revisions that the rows within bounds of the `key` bucket can have.

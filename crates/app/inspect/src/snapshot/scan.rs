@@ -13,7 +13,7 @@ use std::ops::Range;
 
 /// The length of a SHA-256 in bytes. As in etcdutl, a file has one if it is that much longer than whole sectors.
 const DIGEST: u64 = 32;
-const SECTOR: u64 = 512;
+pub(super) const SECTOR: u64 = 512;
 /// The number of bytes by which the second pass advances at a time.
 const SLICE: u64 = 4 << 20;
 
@@ -178,6 +178,8 @@ impl Scan {
         if info.checksum == Checksum::Valid {
             flaws.zeroed.clear();
         }
-        Snapshot { info, summary, model, flaws, salvage: None }
+        let has_usual_size = matches!(self.size % SECTOR, 0 | DIGEST);
+        let stray_bytes = if has_usual_size { 0 } else { self.size - model.tree().size() };
+        Snapshot { info, summary, model, flaws, stray_bytes, salvage: None }
     }
 }

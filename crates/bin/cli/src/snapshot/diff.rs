@@ -170,6 +170,9 @@ pub fn compare(
     if other.can_be_earlier {
         sides.sort_by_key(|(_, state)| state.revision);
     }
+    if sides[1].1.revision < sides[0].1.revision {
+        report("warning: the later state has the lower revision; unless the cluster was restored, swap them");
+    }
     let (names, states) = (sides.each_ref().map(|(name, _)| *name), sides.each_ref().map(|(_, state)| state));
     let (selection, mut changes) = (select.resolve(&states)?, Vec::new());
     if states.iter().all(|state| state.entries(&selection).next().is_none()) {

@@ -7,7 +7,7 @@ use super::select::{Select, nothing_found};
 use super::status::text;
 use super::{Input, Output, Printer, Reading};
 use crate::output::report;
-use crate::snapshot_file::{Failure, now};
+use crate::snapshot_file::{Failure, Missing, now};
 use backup::{Form, Manifest, Objects, Secrets, State};
 use i18n::{Lang, Msg, T};
 use protocol::backup::{APPLY_COMMAND, ExportReport, Identity, Note, Omission, ValueError};
@@ -42,7 +42,7 @@ Examples:
   # Get what is left of a damaged file
   etcdscope snapshot export damaged.db --salvage --dir rescued
 
-Each object loses its status and its UID, and what Kubernetes creates again is left out. The report lists both.";
+Each object loses its status and its UID, and what Kubernetes creates again is left out. The report says what.";
 
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -80,6 +80,8 @@ struct Report {
     /// With `--salvage`, the keys among the `written` that are in [`UNCERTAIN`].
     #[serde(skip_serializing_if = "Option::is_none")]
     uncertain: Option<Vec<String>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    missing: Option<Missing>,
 }
 
 #[derive(Serialize)]
@@ -135,6 +137,9 @@ pub fn run(options: &Options) -> Result<Output, Failure> {
         }
         (0, _) => {}
         (others, false) => report(&format!("{others} of the matching keys had been deleted; see --deleted")),
+        (others, true) if *salvage => {
+            report(&format!("{others} of the matching keys are not known to be deleted"))
+        }
         // The snapshot may be from the middle of a namespace's deletion.
         (others, true) => report(&format!(
             "{others} of the matching keys were not deleted, or not yet; --revision exports an earlier state"
@@ -159,11 +164,13 @@ fn write_all(options: &Options, state: &State, objects: &Objects) -> Result<Outp
         uncertain.extend(is_uncertain.then_some(object));
         create(&if is_uncertain { directory.join(UNCERTAIN) } else { directory.clone() }, &name, &yaml)
     };
-    let partial =
-        |error| Failure::Input(format!("{error}; the export in {} is partial", directory.display()));
+    let marker = directory.join(MARKER[0]);
+    let partial = |error| match marker.exists() {
+        true => Failure::Input(format!("{error}; the export in {} is partial", directory.display())),
+        false => Failure::Input(error),
+    };
     let result = now(backup::export(state, objects, form, &mut write)).map_err(partial)?;
     if result.written > 0 {
-        let marker = directory.join(MARKER[0]);
         std::fs::remove_file(&marker).map_err(|e| Failure::Input(format!("{}: {e}", marker.display())))?;
     }
     let report = Report {
@@ -171,6 +178,7 @@ fn write_all(options: &Options, state: &State, objects: &Objects) -> Result<Outp
         left_out: result.left_out.iter().map(reason).collect(),
         notes: result.notes.iter().map(reason).collect(),
         failures: result.failures.iter().map(Failed::from).collect(),
+        missing: Missing::of(state),
         foreign_keys: result.foreign_keys,
         uncertain: options
             .reading
@@ -183,7 +191,9 @@ fn write_all(options: &Options, state: &State, objects: &Objects) -> Result<Outp
         (failed, _) => Some(format!("the export is incomplete: {failed} of the values cannot be read")),
     };
     let text = options.printer.format(&report, |_| sentences(&result, &uncertain, form, directory));
-    Ok(Output { text, shortfall, ..Output::default() })
+    let has_only_omissions = result.written == 0 && result.failures.is_empty();
+    let hint = has_only_omissions.then(|| "to write objects that are left out, add --as-stored".to_owned());
+    Ok(Output { text, shortfall, hint, ..Output::default() })
 }
 
 fn reason<R: Copy>((reason, objects): &(R, Vec<Identity>)) -> Reason<R> {
@@ -234,7 +244,7 @@ fn sentences(report: &ExportReport, uncertain: &[Identity], form: Form, director
     };
     if !uncertain.is_empty() {
         text += &format!(
-            "\nThese are in {doubtful}, because they may have been deleted or changed since. Review each before you \
+            "\nWrote these to {doubtful}, because they may be stale, deleted or damaged. Review each before you \
              apply it:\n    {}\n",
             printable(&i18n::backup::objects(uncertain))
         );

@@ -151,7 +151,7 @@ fn decode(file: &SnapshotFile, decrypter: &Decrypter, row: &IndexedRow) -> Resul
     let history = snapshot.model.index().history_of(row);
     let is_uncertain =
         snapshot.salvage.as_ref().zip(history).is_some_and(|(all, own)| all.is_uncertain(own, row));
-    let doubt = is_uncertain.then(|| "it may have been deleted or changed since".to_owned());
+    let doubt = is_uncertain.then(|| "it may be stale, deleted or damaged".to_owned());
     for warning in decrypter.warning(&kv).into_iter().chain(doubt) {
         report(&format!("{}: warning: {warning}", text(&kv.key)));
     }

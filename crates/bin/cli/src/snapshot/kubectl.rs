@@ -2,14 +2,16 @@
 
 use super::Input;
 use crate::cluster_flags::boot_on_copy;
-use crate::output::{print_error, print_raw, report};
+use crate::output::{print_error, report, try_print_raw};
 use crate::progress;
 use crate::run::{FileHints, HostFiles, host_input, run_script};
 use i18n::{Lang, T};
 use protocol::Config;
 use protocol::backup::Gap;
 use shell::Output;
+use std::cell::Cell;
 use std::path::PathBuf;
+use std::rc::Rc;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -45,9 +47,17 @@ pub fn run(Options { input, revision, files, args }: &Options) -> Result<i32, St
     let (hints, before) = (FileHints::watch(world.files(), files.copy_into(&world)?), world.revision());
     let script = format!("kubectl {}", Vec::from_iter(args.iter().map(|arg| shell::quoted(arg))).join(" "));
     let stderr = Output::sink(|data| print_error(&String::from_utf8_lossy(data)));
-    let io = shell::Io { stdin: host_input(), stdout: Output::sink(print_raw), stderr };
+    let failure = Rc::new(Cell::new(None));
+    let record = failure.clone();
+    let stdout =
+        Output::sink(move |data| try_print_raw(data).unwrap_or_else(|error| record.set(Some(error))));
+    let io = shell::Io { stdin: host_input(), stdout, stderr };
     progress::clear();
     let status = run_script(&world, &script, io)?;
+    if let Some(error) = failure.take() {
+        print_error(&format!("error: write /dev/stdout: {error}\n"));
+        return Ok(1);
+    }
     hints.report(&script);
     if status != 0 {
         // A skipped webhook cannot be the reason for a failure.

@@ -4,7 +4,7 @@ use super::select::{Select, horizon, nothing_found};
 use super::status::text;
 use super::{Input, Output, Printer, Reading, table};
 use crate::output::report;
-use crate::snapshot_file::Failure;
+use crate::snapshot_file::{Failure, Missing};
 use backup::Entry;
 use serde::Serialize;
 
@@ -33,6 +33,8 @@ struct Listing {
     revision: i64,
     compact_revision: i64,
     keys: Vec<Key>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    missing: Option<Missing>,
 }
 
 #[derive(Serialize)]
@@ -85,7 +87,10 @@ pub fn run(Options { input, select, reading, printer }: &Options) -> Result<Outp
         ),
     });
     let compact_revision = state.backup.snapshot.summary.compacted;
-    let text = printer.format(&Listing { revision: state.revision, compact_revision, keys }, rows);
+    let text = printer.format(
+        &Listing { revision: state.revision, compact_revision, keys, missing: Missing::of(state) },
+        rows,
+    );
     Ok(Output { text, flaws: file.flaws, ..Output::default() })
 }
 

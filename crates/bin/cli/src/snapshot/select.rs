@@ -19,7 +19,7 @@ pub struct Select {
     #[arg(short, long = "namespace", value_name = "NAME", value_delimiter = ',')]
     pub namespaces: Vec<String>,
     /// Every namespace, even for a name that several of them have
-    #[arg(short = 'A', long, conflicts_with = "namespaces")]
+    #[arg(short = 'A', long)]
     pub all_namespaces: bool,
     /// Only the etcd keys that start with this
     #[arg(long, value_name = "TEXT", allow_hyphen_values = true)]
@@ -27,6 +27,9 @@ pub struct Select {
     /// Only this etcd key, which need not start with a slash; repeatable
     #[arg(long = "key", value_name = "KEY", allow_hyphen_values = true)]
     pub keys: Vec<String>,
+    /// Exists only to be refused by name, because people expect it.
+    #[arg(short = 'l', long, hide = true)]
+    pub selector: Option<String>,
     /// The types of `inspect --resource`. That command also allows a selection to be empty, and has no cluster-scoped
     /// objects in a namespace.
     #[arg(skip)]
@@ -39,7 +42,11 @@ type Target<'a> = (&'a str, Option<&'a str>);
 impl Select {
     /// Reports whether every key is selected.
     pub fn is_empty(&self) -> bool {
-        self.words.is_empty() && self.namespaces.is_empty() && self.prefix.is_none() && self.keys.is_empty()
+        self.words.is_empty()
+            && self.selector.is_none()
+            && self.namespaces.is_empty()
+            && self.prefix.is_none()
+            && self.keys.is_empty()
     }
 
     /// Returns the etcd keys that are named in full.
@@ -53,6 +60,12 @@ impl Select {
         let usage = |message: &str| Failure::Input(message.to_owned());
         let inspected = self.inspected.iter().flatten().map(|name| (&name[..], None));
         match &words[..] {
+            _ if self.selector.is_some() => {
+                Err(usage("not modelled here: label selectors; use `snapshot kubectl`"))
+            }
+            [types, name] if !types.contains('/') && name.contains('/') => {
+                Err(usage("a name has no slash; for a namespace, use -n"))
+            }
             [] => Ok(inspected.collect()),
             _ if self.raw_keys().next().is_some() => Err(usage("name either objects or etcd keys, not both")),
             [types] if !types.contains('/') => Ok(types.split(',').map(|name| (name, None)).collect()),
@@ -78,12 +91,12 @@ impl Select {
         let mut selection = Selection {
             prefix: self.prefix.clone().unwrap_or_default().into_bytes(),
             keys: self.raw_keys().map(|key| key.clone().into_bytes()).collect(),
-            namespaces: self.namespaces.clone(),
+            namespaces: if self.all_namespaces { Vec::new() } else { self.namespaces.clone() },
             keeps_cluster_scoped: is_strict && (!targets.is_empty() || self.raw_keys().next().is_some()),
             ..Selection::default()
         };
         let file = Contents(states);
-        for name in self.namespaces.iter().filter(|_| is_strict || self.namespaces.len() > 1) {
+        for name in selection.namespaces.iter().filter(|_| is_strict || self.namespaces.len() > 1) {
             file.require_namespace(name)?;
         }
         for key in self.raw_keys() {
@@ -241,9 +254,11 @@ impl Contents<'_> {
     fn not_found(&self, message: String, name: &str, existing: impl Iterator<Item = String>) -> Failure {
         let existing = BTreeSet::from_iter(existing.filter(|name| !name.is_empty()));
         Failure::Data(match nearest(name, existing.iter().cloned()) {
-            Some(near) => format!("{message}; did you mean {near}?"),
-            None if existing.is_empty() => format!("{message}; {}", horizon(self.0[0])),
-            None => format!("{message}; it has {}\n{}", listed(existing), horizon(self.0[0])),
+            Some(near) if self.0[0].backup.snapshot.salvage.is_none() => {
+                format!("{message}; did you mean {near}?")
+            }
+            _ if existing.is_empty() => format!("{message}; {}", horizon(self.0[0])),
+            _ => format!("{message}; it has {}\n{}", listed(existing), horizon(self.0[0])),
         })
     }
 }

@@ -21,14 +21,14 @@ Examples:
   etcdscope snapshot usage backup.db widgets -n shop
 
 A key can be removed if its note is \"No current value needs it\" or \"No value uses it\". The counts and the notes are \
-always those of the whole file. The exit status says whether every value could be read, not whether a key is in use.";
+always those of the whole file. The exit status is 1 if a value has failed to decrypt or decode; it does not say whether a key is in use.";
 
 #[derive(clap::Args)]
 #[command(after_help = HELP)]
 pub struct Options {
     #[command(flatten)]
     pub input: Input,
-    /// Name each Secret, each encrypted object and each one in an older version. A selection names its objects instead
+    /// Also list the objects that are Secrets, encrypted or in an older version. Selecting objects lists those
     #[arg(long)]
     pub objects: bool,
     #[command(flatten)]
@@ -127,6 +127,8 @@ fn tables(census: &Census, Values { failures, objects, .. }: &Values) -> String 
         let key_id = if key_id.is_empty() { String::new() } else { format!(" ({key_id})") };
         i18n::backup::stored_as(t, prefix) + &key_id
     };
+    // With the objects, the table leaves out the many resources that have nothing to say.
+    let is_listed = |resource: &&ResourceVersions| objects.is_none() || resource.older().next().is_some();
     let objects = objects.iter().flatten().map(|Object { prefix, key_id, key, version }| {
         [key.clone(), stored_as(prefix, key_id), version.clone().unwrap_or("<unknown>".to_owned())]
     });
@@ -140,7 +142,7 @@ fn tables(census: &Census, Values { failures, objects, .. }: &Values) -> String 
             i18n::backup::key_use(t, used).join(" ").trim().to_owned(),
         ]
     });
-    let versions = census.versions.iter().map(|resource| {
+    let versions = census.versions.iter().filter(is_listed).map(|resource| {
         let counts = resource.counts.iter().map(|(version, count)| format!("{version}: {count}"));
         [
             resource.resource.clone(),

@@ -16,11 +16,11 @@ It checks the SHA-256, the tree of pages, and whether every live object can be d
 
 Exit status:
   0  good
-  1  damaged: a check has failed, or the file is empty or no database
-  2  a usage error, or the file is missing or has another format
-  3  not fully checked: the file has no SHA-256, or some values need keys or a KMS plugin
+  1  damaged: a check has failed, or the file is empty, truncated or unrecognizable
+  2  a usage error, or the file is missing, or is of a known other format such as tar
+  3  not fully checked: the file has no SHA-256, or some values need other keys or a KMS plugin
 
-Example, for cron:
+Example, for cron. Treat every status other than 0 as a reason to look:
   etcdscope snapshot verify /backup/etcd.db --encryption-config enc.yaml --quiet";
 
 /// The most objects that the table names for one finding.
@@ -69,12 +69,16 @@ struct Finding {
 
 pub fn run(Options { input, printer, quiet }: &Options) -> Result<i32, String> {
     let decrypter = snapshot_file::decrypter(input.encryption_config.as_deref())?;
+    let mut hint = None;
     let (name, verification) = match SnapshotFile::read(&input.file) {
         Ok(file) => {
             progress::show_now("Checking every value");
             (file.name, backup::verify(&file.backup, &now(backup::census(&file.backup, &decrypter))))
         }
-        Err(Failure::Unreadable { name, error, .. }) => (name, Verification::unreadable(error)),
+        Err(Failure::Unreadable { name, error, has_pages }) => {
+            hint = has_pages.then_some(SALVAGE_HINT);
+            (name, Verification::unreadable(error))
+        }
         Err(failure) => return Err(failure.into()),
     };
     let report = Report {
@@ -84,11 +88,14 @@ pub fn run(Options { input, printer, quiet }: &Options) -> Result<i32, String> {
         not_checked: verification.unchecked.iter().map(not_checked).collect(),
         passed: verification.passed.as_ref().map(counts),
     };
+    if verification.unchecked.iter().any(|own| matches!(own, Unchecked::NoConfiguration(_))) {
+        hint = Some("To check the encrypted values, add --encryption-config FILE");
+    }
     let is_silent = *quiet && report.verdict == Verdict::Good;
     print(&if is_silent {
         String::new()
     } else {
-        printer.format(&report, |report| sentences(report, &verification))
+        printer.format(&report, |report| sentences(report, verification.passed.as_ref(), hint))
     })?;
     Ok(match report.verdict {
         Verdict::Good => 0,
@@ -98,7 +105,7 @@ pub fn run(Options { input, printer, quiet }: &Options) -> Result<i32, String> {
 }
 
 fn counts(passed: &Passed) -> Counts {
-    let Passed { revision, objects, decrypted, foreign_keys, ref removed, release } = *passed;
+    let Passed { revision, objects, decrypted, foreign_keys, ref removed, release, .. } = *passed;
     let removed = removed.iter().flat_map(|(kind, objects)| {
         objects.iter().map(|object| Failed { key: text(&object.key), error: kind.to_string() })
     });
@@ -110,11 +117,11 @@ fn failed(damage: &Damage) -> Finding {
     let (reason, values) = match damage {
         Damage::Unreadable(_) => ("unreadable", &[][..]),
         Damage::Checksum => ("checksum", &[][..]),
+        Damage::StrayBytes(_) => ("strayBytes", &[][..]),
         Damage::MetaPage(_) => ("metaPage", &[][..]),
         Damage::Freelist(_) => ("freelist", &[][..]),
         Damage::Rows(_) => ("rows", &[][..]),
         Damage::Values(failures) => ("values", &failures[..]),
-        Damage::SuspectKey(_) => ("suspectKey", &[][..]),
     };
     let message = verification::damage(T(Lang::En), damage);
     Finding { reason, message, values: values.iter().map(Failed::from).collect() }
@@ -126,6 +133,8 @@ fn not_checked(unchecked: &Unchecked) -> Finding {
         Unchecked::ZeroedPages { .. } => ("zeroedPages", &[][..]),
         Unchecked::NoConfiguration(_) => ("noConfiguration", &[][..]),
         Unchecked::MissingKey { .. } => ("missingKey", &[][..]),
+        Unchecked::WrongKey { .. } => ("wrongKey", &[][..]),
+        Unchecked::Empty => ("empty", &[][..]),
         Unchecked::Kms(_) => ("kms", &[][..]),
         Unchecked::NotModelled(failures) => ("notModelled", &failures[..]),
         Unchecked::CorruptAlarm => ("corruptAlarm", &[][..]),
@@ -134,7 +143,7 @@ fn not_checked(unchecked: &Unchecked) -> Finding {
     Finding { reason, message, values: values.iter().map(Failed::from).collect() }
 }
 
-fn sentences(report: &Report, Verification { unchecked, passed, .. }: &Verification) -> String {
+fn sentences(report: &Report, passed: Option<&Passed>, hint: Option<&str>) -> String {
     let t = T(Lang::En);
     let finding = |Finding { message, values, .. }: &Finding| {
         let rows = values.iter().take(MAX_NAMED).map(|value| [value.key.clone(), value.error.clone()]);
@@ -149,19 +158,13 @@ fn sentences(report: &Report, Verification { unchecked, passed, .. }: &Verificat
         true => String::new(),
         false => format!("\n{title}:\n  {}\n", lines.join("\n  ")),
     };
-    let lacks_keys = unchecked.iter().any(|own| matches!(own, Unchecked::NoConfiguration(_)));
+    let passed = passed.into_iter().flat_map(|passed| verification::passed(t, passed));
     [
         format!("{}: {}\n", printable(report.file), verification::verdict(t, report.verdict).1),
         section("Failed", report.failed.iter().flat_map(finding).collect()),
         section("Not checked", report.not_checked.iter().flat_map(finding).collect()),
-        passed.as_ref().map_or(format!("\n{SALVAGE_HINT}.\n"), |passed| {
-            format!(
-                "\n{}\n",
-                Vec::from_iter(verification::passed(t, passed).iter().map(|own| printable(own))).join("\n")
-            )
-        }),
-        if lacks_keys { "\nTo check the encrypted values, add --encryption-config FILE.\n" } else { "" }
-            .to_owned(),
+        section("Details", passed.map(|sentence| printable(&sentence)).collect()),
+        hint.map(|hint| format!("\n{hint}.\n")).unwrap_or_default(),
     ]
     .concat()
 }

@@ -229,7 +229,7 @@ fn reports_bad_archives() {
         (zip(&[]), 1, "it contains no data"),
         (gzip(b""), 1, "it contains no data"),
         (Vec::new(), 1, "it contains no data"),
-        (gzip(&gz), 1, "invalid database"),
+        (gzip(&gz), 1, "this is a gzip file within an archive"),
         // Decompressing these to their end would find the damage instead.
         (zeros[..zeros.len() - 1].to_vec(), 1, "invalid database"),
         (with_field(&zip(&[("db", &[0; 200_000])]), CRC, &[0; 4]), 1, "invalid database"),

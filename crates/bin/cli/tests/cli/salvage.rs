@@ -152,6 +152,39 @@ fn a_torn_value_is_named_and_the_rest_is_exported() {
 }
 
 #[test]
+fn a_wrong_byte_in_a_header_loses_no_row() {
+    let file = Bytes::from(database("salvage"));
+    let original = open(&file).unwrap();
+    let leaf = original.snapshot.model.page_of(b"/registry/configmaps/shop/deleted", None).unwrap() * PAGE;
+    // The ID, the flags, the count, and the first element's offset and sizes.
+    for (offset, value) in [(0, 0xff), (8, 0), (10, 0), (10, 1), (10, 9), (20, 0xff), (24, 3), (28, 3)] {
+        let mut damaged = file.to_vec();
+        damaged[leaf as usize + offset] = value;
+        check_salvage(&file, &original, &damaged.into(), &format!("byte {offset} is {value}"));
+    }
+}
+
+#[test]
+fn damage_within_a_row_makes_its_object_uncertain() {
+    let (folder, file) = (Folder::new(), Bytes::from(database("salvage")));
+    let original = open(&file).unwrap();
+    let mut damaged = file[..file.len() - 32].to_vec();
+    let last_row = |name: &str| {
+        let history =
+            original.snapshot.model.index().history(format!("/registry/configmaps/shop/{name}").as_bytes());
+        bytes_of(&original, history.unwrap().rows().next_back().unwrap())
+    };
+    damaged[last_row("kept-7").end - 1000..][..512].fill(0);
+    damaged[last_row("kept-8").end - 1000] = 0xff;
+    // The `t` that marks the tombstone of revision 249. A free page has another copy of it.
+    damaged[last_row("deleted").start + 17] ^= 1;
+    folder.write("made.db", &damaged);
+    let list = folder.snapshot("list made.db cm deleted kept-6 kept-7 kept-8 --salvage");
+    let states = Vec::from_iter(list.stdout.lines().skip(1).map(|line| line.rsplit(' ').next().unwrap()));
+    assert_eq!((list.status, &states[..]), (1, &["249", "live", "uncertain", "uncertain"][..]));
+}
+
+#[test]
 fn without_its_root_everything_is_uncertain() {
     let (folder, file) = (Folder::new(), Bytes::from(database("salvage")));
     folder.write("made.db", &zeroed(&file, open(&file).unwrap().snapshot.model.tree().meta().root));

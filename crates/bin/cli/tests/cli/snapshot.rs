@@ -21,8 +21,12 @@ fn verify_has_one_status_for_each_verdict() {
     folder.write("changed.db", &changed);
     folder.write("unsigned.db", &monday[..monday.len() - 32]);
     folder.write("short.db", &monday[..monday.len() - 5000]);
+    folder.write("cut.db", &monday[..monday.len() - 7]);
     folder.write("empty.db", b"");
+    folder.make("--world etcd", "true");
     let keys = String::from_utf8(std::fs::read(folder.0.join("keys.yaml")).unwrap()).unwrap();
+    let strict = keys.replace("[secrets]", "[secrets, configmaps]").replace("  - identity: {}\n", "");
+    folder.write("strict.yaml", strict.as_bytes());
     folder.write("renamed.yaml", keys.replace("key1", "key3").as_bytes());
     folder.write("swapped.yaml", keys.replace("key1", "key3").replace("key2", "key1").as_bytes());
     for (words, status, reasons) in [
@@ -33,7 +37,10 @@ fn verify_has_one_status_for_each_verdict() {
         ("monday.db", 3, json!([[], ["noConfiguration"]])),
         ("monday.db --encryption-config renamed.yaml", 3, json!([[], ["missingKey"]])),
         (&format!("unsigned.db {KEYS}"), 3, json!([[], ["noChecksum"]])),
-        ("monday.db --encryption-config swapped.yaml", 1, json!([["values", "suspectKey"], []])),
+        ("monday.db --encryption-config swapped.yaml", 3, json!([[], ["wrongKey"]])),
+        ("monday.db --encryption-config strict.yaml", 3, json!([[], ["missingKey"]])),
+        (&format!("cut.db {KEYS}"), 1, json!([["strayBytes"], []])),
+        ("made.db", 3, json!([[], ["empty"]])),
         (&format!("tuesday.db {KEYS}"), 1, json!([["values"], []])),
         ("changed.db", 1, json!([["checksum"], ["noConfiguration"]])),
         ("short.db", 1, json!([["unreadable"], []])),
@@ -126,6 +133,7 @@ fn a_selection_that_matches_nothing_suggests_a_name() {
         ("monday.db /registry/secrets", 1, "use --prefix /registry/secrets/"),
         ("monday.db --prefix /registry/secerts/", 1, "did you mean /registry/secrets/?"),
         ("monday.db deploy web --deleted", 1, "Deployment shop/web is not deleted"),
+        ("monday.db pods -l app=web", 2, "not modelled here: label selectors"),
         ("monday.db secret db", 2, "keep, shop; add -n, or -A"),
     ] {
         for command in ["list", "get", "export --dir out"] {
@@ -176,6 +184,7 @@ fn diff_exits_as_diff_does() {
         assert_eq!(outcome.status, status, "{words}: {}", outcome.stderr);
         assert_has(&outcome.stdout, line);
     }
+    assert_has(&folder.snapshot("diff tuesday.db monday.db").stderr, "swap them");
     let export =
         folder.snapshot(&format!("export monday.db --missing-from tuesday.db -n shop --dir out {KEYS}"));
     assert_eq!((export.status, folder.files("out").len()), (0, 19));

@@ -27,8 +27,8 @@ use std::ops::Range;
 pub enum Finding {
     /// A row whose key is intact.
     Row(FoundRow),
-    /// Consecutive overflow pages whose leaf has lost its first page, with their position in the file. They can hold
-    /// whole rows, but only the caller knows how those start and end. Like any unreached row, they may be stale.
+    /// Consecutive pages of a leaf whose header or elements are lost. They can hold whole rows, but only the caller
+    /// knows how those start and end. Like any unreached row, they may be stale.
     Fragment {
         /// The position in bytes.
         offset: u64,
@@ -165,7 +165,7 @@ impl<E, R: AsyncFn(Range<u64>) -> Result<Bytes, E>> File<R> {
     /// Visits what the root leads to.
     async fn walk(&mut self, meta: Meta, found: &mut impl FnMut(Finding)) -> Result<(), E> {
         let mut pending: Vec<(PageId, Option<Key>, Bounds)> = vec![(meta.root, None, [None, None])];
-        // A node that does not fit its parent is not taken, so that the search finds it.
+        // A node that is malformed or does not fit its parent is not taken, so that the search finds it.
         let mut visited = IndexSet::new();
         while let Some((id, bucket, bounds)) = pending.pop() {
             let node = match () {
@@ -186,7 +186,11 @@ impl<E, R: AsyncFn(Range<u64>) -> Result<Bytes, E>> File<R> {
                     }
                     flags => Err(Problem::WrongType(flags)),
                 }
-                .map(|()| self.take(&node))
+                .inspect(|()| {
+                    if !node.is_malformed() {
+                        self.take(&node);
+                    }
+                })
                 .map_err(|problem| problem.at(id))
             });
             if let Err(error) = result {
@@ -216,6 +220,9 @@ impl<E, R: AsyncFn(Range<u64>) -> Result<Bytes, E>> File<R> {
                 node.bytes.truncate(node.zeroed.first().map_or(usize::MAX, |zeroed| zeroed.start));
                 self.take(&node);
                 node.unreached_rows().for_each(&mut *found);
+                if node.is_malformed() {
+                    found(Finding::Fragment { offset: node.offset, bytes: node.bytes });
+                }
             }
         }
         Ok(())
@@ -233,6 +240,10 @@ impl<E, R: AsyncFn(Range<u64>) -> Result<Bytes, E>> File<R> {
         let (id, entries, mut roots) = (node.header.id, node.entries(), Vec::new());
         if !entries.iter().flatten().all(|(entry, _)| is_within(bounds, &entry.key)) {
             return Err(Problem::Layout(LayoutProblem::KeyOrder));
+        }
+        if entries.is_empty() && *bounds != [None, None] {
+            // Only a root can be empty.
+            return Err(Problem::InvalidElement(0));
         }
         let cause = |i: usize| match node.zeroed.first() {
             Some(zeroed) => Problem::Zeroed.at(id + zeroed.start as u64 / self.page_size),
@@ -275,6 +286,12 @@ fn starts_node(page: &[u8], id: PageId) -> bool {
 }
 
 impl Node {
+    /// Reports whether this is a leaf whose elements may not lead to all of its rows.
+    fn is_malformed(&self) -> bool {
+        let valid = parse::leaf_ranges(&self.bytes, self.header).count();
+        self.header.flags == LEAF && (valid == 0 || valid < self.header.count.into())
+    }
+
     /// Returns the part of a range before the first byte that is missing or erased.
     fn intact(&self, range: &Range<usize>) -> Bytes {
         let next = self.zeroed.partition_point(|zeroed| zeroed.end <= range.start);
