@@ -35,6 +35,8 @@ const USER_MARKS: [(&str, &str); 2] = [
     ("rbac.authorization.kubernetes.io/autoupdate", "false"),
     ("cronjob.kubernetes.io/instantiate", "manual"),
 ];
+/// The field manager with which the API server creates its default flow control configuration.
+const FLOW_CONTROL_MANAGER: &str = "api-priority-and-fairness-config-producer-v1";
 
 /// Judges an object by its key, so that its value need not be readable.
 pub(super) fn by_key(group: &Group) -> Option<Omission> {
@@ -73,6 +75,12 @@ pub(super) fn by_content(identity: &Identity, object: &Json) -> Option<Omission>
         return Some(Omission::Recreated);
     }
     match resource {
+        // Before 1.21 the defaults had no mark. A user's change raises the generation.
+        "flowschemas" | "prioritylevelconfigurations" if meta.annotations().is_empty() => {
+            let is_default =
+                meta.managed_fields().iter().any(|entry| entry.manager() == FLOW_CONTROL_MANAGER);
+            (is_default && meta.generation() == 1).then_some(Omission::Recreated)
+        }
         "serviceaccounts" if identity.name == "default" => {
             let account = ServiceAccount::from_json(object).ok()?;
             let is_plain = meta.labels().is_empty() && meta.annotations().is_empty();
