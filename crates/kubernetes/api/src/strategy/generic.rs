@@ -154,6 +154,12 @@ fn data_sources(s: &mut Struct, old: Option<&Struct>) {
             s.remove_at(source);
         }
     }
+    normalize_data_sources(s);
+}
+
+/// Sets a claim's `dataSource` or `dataSourceRef` from the other one (`NormalizeDataSources`).
+pub fn normalize_data_sources(s: &mut Struct) {
+    let (source, reference) = ("spec.dataSource", "spec.dataSourceRef");
     let (from, to) = match (s.has(source), s.has(reference)) {
         (true, false) => (source, reference),
         (false, true) if s.str_at("spec.dataSourceRef.namespace").is_empty() => (reference, source),

@@ -7,6 +7,8 @@ mod disabled;
 mod generic;
 mod pod;
 
+pub use generic::normalize_data_sources;
+
 use apimachinery::catalog::Gvk;
 use apimachinery::object::{Struct, Value};
 use apimachinery::time::Time;

@@ -5,6 +5,7 @@
 use super::Call;
 use super::negotiation::{Output, Representation};
 use super::scope::Scope;
+use crate::registry::default_on_read;
 use crate::request::IncludeObject;
 use api::printers;
 use apimachinery::catalog::Gvk;
@@ -27,7 +28,11 @@ fn versioned(scope: &Scope, obj: &Object) -> Result<Object, ApiError> {
     match obj {
         // A subresource may respond with another kind.
         Object::Typed(s) if s.kind() != scope.gvk.kind => Ok(obj.clone()),
-        _ => Ok(scope.registry.convert(obj, &scope.gvk)?),
+        _ => {
+            let mut converted = scope.registry.convert(obj, &scope.gvk)?;
+            default_on_read(&mut converted);
+            Ok(converted)
+        }
     }
 }
 

@@ -30,6 +30,7 @@ pub(crate) use read::parse_watch_version;
 pub(crate) use registries::Registries;
 pub(crate) use storage_factory::StorageFactory;
 pub(crate) use update::{UpdateParams, UpdateResult, UpdatedObjectInfo};
+pub(crate) use versions::default_on_read;
 
 use crate::admission;
 use crate::apiextensions::Crd;

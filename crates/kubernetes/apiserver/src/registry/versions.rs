@@ -1,10 +1,20 @@
 //! Conversion between the versions in which a resource is served.
 
-use super::Registry;
+use super::{Registry, service};
 use apimachinery::catalog::Gvk;
+use apimachinery::types::corev1::{PersistentVolumeClaim, Service};
 use std::rc::Rc;
 use storage::conversion::{self, ConversionError};
 use storage::{CustomDefinition, Object};
+
+/// Adds to a response the fields that earlier releases did not store (`Store.Decorator`).
+pub(crate) fn default_on_read(obj: &mut Object) {
+    if let Some(service) = obj.downcast_mut::<Service>() {
+        service::default_on_read(service.spec_mut());
+    } else if let Some(claim) = obj.downcast_mut::<PersistentVolumeClaim>() {
+        api::strategy::normalize_data_sources(claim);
+    }
+}
 
 impl Registry {
     /// Returns the registry for one version of a custom resource. All versions share their storage.

@@ -78,7 +78,7 @@ fn family_of(ip: &str) -> &'static str {
 }
 
 /// Defaults the fields that older servers did not store.
-fn default_on_read(spec: &mut ServiceSpec) {
+pub(super) fn default_on_read(spec: &mut ServiceSpec) {
     normalize(spec, None);
     if needs_cluster_ip(spec) && spec.ip_families().is_empty() {
         if spec.cluster_ip() == "None" {
