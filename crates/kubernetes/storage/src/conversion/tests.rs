@@ -41,3 +41,34 @@ fn a_crd_is_read_with_its_schema_in_either_place() {
     assert_eq!(shared, own);
     assert_eq!(own.str_at("spec.versions[1].schema.openAPIV3Schema.type"), "object");
 }
+
+/// Reads a value as the API server does, with the defaults of its own version.
+fn read_as_v1(stored: &Json) -> Json {
+    let from = Gvk::of_json(stored);
+    let hub = Gvk::new(&from.group, "v1", &from.kind);
+    let codec = crate::Codec::Typed { stored: hub.clone(), hub, media: crate::MediaType::Json };
+    codec.decode(&stored.to_vec()).unwrap().to_json()
+}
+
+#[test]
+fn zero_shares_are_defaulted_unless_an_annotation_preserves_them() {
+    let shares = |version: &str, annotations: Json| {
+        let level = read_as_v1(&json!({"apiVersion": (format!("flowcontrol.apiserver.k8s.io/{version}")),
+            "kind": "PriorityLevelConfiguration", "metadata": {"annotations": annotations}, "spec": {"limited": {}}}));
+        assert_eq!(level.at("metadata.annotations"), None);
+        level.int_at("spec.limited.nominalConcurrencyShares")
+    };
+    assert_eq!([shares("v1beta2", Json::obj()), shares("v1beta3", Json::obj())], [Some(30); 2]);
+    assert_eq!(
+        shares("v1beta3", json!({"flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares": ""})),
+        Some(0)
+    );
+}
+
+#[test]
+fn a_webhook_gets_the_defaults_of_its_stored_version() {
+    let read = read_as_v1(&json!({"apiVersion": "admissionregistration.k8s.io/v1beta1",
+        "kind": "ValidatingWebhookConfiguration", "webhooks": [{"name": "a"}]}));
+    assert_eq!(read.str_at("webhooks[0].failurePolicy"), "Ignore");
+    assert_eq!(read.int_at("webhooks[0].timeoutSeconds"), Some(30));
+}
