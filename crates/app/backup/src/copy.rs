@@ -44,7 +44,8 @@ const DEFAULT_QUOTA: u64 = 2 << 30;
 pub struct CopyOptions {
     /// Of the objects in namespaces, only those of this one.
     pub namespace: Option<String>,
-    /// Whether controllers or kubelets will run. Leases then have their stored TTL, and otherwise do not expire.
+    /// Whether controllers or kubelets will run. Leases then have their stored TTL, and the API server maintains its
+    /// own objects. Otherwise only a client's request changes anything.
     pub is_rehearsal: bool,
     /// The text of the cluster's EncryptionConfiguration.
     pub encryption: Option<String>,
@@ -83,7 +84,7 @@ impl ClusterCopy {
     /// # Errors
     /// A message for the user if the configuration is invalid.
     pub fn boot(&self, config: Config) -> Result<World, String> {
-        let Settings { start_date, apiserver_flags, encryption, .. } = &self.settings;
+        let Settings { startup, start_date, apiserver_flags, encryption, .. } = &self.settings;
         let flags = apiserver_flags.as_ref().map(|flags| flags.join(" "));
         let quota = DEFAULT_QUOTA.max(2 * self.database.size());
         let config = Config {
@@ -98,7 +99,7 @@ impl ClusterCopy {
             etcd_flags: format!("--quota-backend-bytes={quota} {}", config.etcd_flags),
             ..config
         };
-        World::boot_on(config, &self.database)
+        World::boot_on(config, &self.database, !startup.is_rehearsal)
     }
 }
 

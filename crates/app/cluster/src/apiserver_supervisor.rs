@@ -51,12 +51,14 @@ struct ApiServerProgram {
     fs: Fs,
     instance: ApiServerInstance,
     process: Process,
+    /// See [`Flags::is_passive`].
+    is_passive: bool,
     server: Rc<RefCell<Option<Rc<ApiServer>>>>,
 }
 
 impl ApiServerProgram {
     fn try_launch(&self, pod: &Rc<StaticPod>, container: Container) -> Result<Rc<ApiServer>, StartError> {
-        let flags = Flags::parse(&container.args)?;
+        let flags = Flags { is_passive: self.is_passive, ..Flags::parse(&container.args)? };
         pod.log_to_container(
             "not modelled here: kube-apiserver's informational log (only warnings and errors follow)",
         );
@@ -175,6 +177,7 @@ impl ApiServerSupervisor {
         config: &Config,
         etcd_urls: &[String],
         restored: bool,
+        is_passive: bool,
     ) -> Result<ApiServerSupervisor, String> {
         let install = |path: &str, text: &str| -> Result<(), String> {
             if fs.stat(path).is_ok() {
@@ -195,7 +198,7 @@ impl ApiServerSupervisor {
             install(&instance.manifest(), &manifest(instance, config, etcd_urls))?;
         }
         let (sim, fs, process) = (sim.clone(), fs.clone(), sim.process(&instance.name()));
-        let program = ApiServerProgram { sim, fs, instance, process, server: Rc::default() };
+        let program = ApiServerProgram { sim, fs, instance, process, is_passive, server: Rc::default() };
         let spec = PodSpec {
             process: instance.name(),
             host: instance.host(),

@@ -107,18 +107,20 @@ impl World {
 
     /// Like [`World::start`], but does not advance the simulation.
     pub fn boot(config: Config, saved: Option<SavedCluster>) -> Result<World, String> {
-        World::assemble(config, saved, None)
+        World::assemble(config, saved, None, false)
     }
 
-    /// Like [`World::boot`], for a new cluster whose members have been restored from `database`.
-    pub fn boot_on(config: Config, database: &mvcc::Backend) -> Result<World, String> {
-        World::assemble(config, None, Some(database))
+    /// Like [`World::boot`], for a new cluster whose members have been restored from `database`. Its API servers
+    /// can be [passive](apiserver::Flags::is_passive).
+    pub fn boot_on(config: Config, database: &mvcc::Backend, is_passive: bool) -> Result<World, String> {
+        World::assemble(config, None, Some(database), is_passive)
     }
 
     fn assemble(
         config: Config,
         saved: Option<SavedCluster>,
         database: Option<&mvcc::Backend>,
+        is_passive: bool,
     ) -> Result<World, String> {
         if !(1..=MAX_MEMBERS).contains(&config.members) {
             return Err(format!("{} members: a cluster here has 1 to {MAX_MEMBERS}", config.members));
@@ -186,6 +188,7 @@ impl World {
                     &config,
                     &etcd_urls,
                     instance.0 < usize::from(saved_apiservers),
+                    is_passive,
                 )?);
                 addresses.push(instance.address());
             }

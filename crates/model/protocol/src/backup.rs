@@ -414,7 +414,7 @@ pub struct Startup {
     pub keys: u64,
     /// The namespace that was copied, if not all were.
     pub namespace: Option<String>,
-    /// Whether controllers or kubelets run, and leases expire.
+    /// Whether controllers or kubelets run, the API server maintains its own objects, and leases expire.
     pub is_rehearsal: bool,
     /// The keys that differ from the file since the start, in key order.
     pub writes: Vec<(Identity, WriteKind)>,

@@ -14,7 +14,7 @@ fn kubectl_returns_what_upstream_did_and_time_changes_nothing() {
     let script = format!("n=$({count}); sleep 4000; {get}; [ $n -gt 0 -a $n = $({count}) ]");
     let outcome = Folder::new().run(&format!("run --snapshot monday.db {KEYS}"), &script);
     assert_eq!((outcome.status, outcome.stdout), (0, text("monday-shop.yaml")));
-    assert_has(&outcome.stderr, "Updated at startup: Lease kube-system/apiserver-");
+    assert!(!outcome.stderr.contains("at startup"), "{}", outcome.stderr);
     assert!(!outcome.stderr.contains("warning"), "{}", outcome.stderr);
 }
 
@@ -39,6 +39,7 @@ fn the_existing_flags_rehearse_on_a_copy() {
         let outcome =
             Folder::new().run(&format!("run --snapshot monday.db {KEYS} --controllers on {flags}"), script);
         assert_eq!(outcome.stdout, "deployment.apps/web scaled\n3\n3\n", "{}", outcome.stderr);
+        assert_has(&outcome.stderr, "Lease kube-system/apiserver-");
     }
 }
 

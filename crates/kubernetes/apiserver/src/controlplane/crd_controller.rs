@@ -18,10 +18,13 @@ use storage::{EventType, ListResult, Object};
 const GROUP: &str = "apiextensions.k8s.io";
 
 /// Lists and watches the definitions, and reconciles each change.
-pub(crate) async fn run(client: Rc<LoopbackClient>) {
+///
+/// A passive server serves the listed ones as they are, and registers no APIServices. It still completes what a client
+/// starts, by establishing a new definition and cleaning up a deleted one.
+pub(crate) async fn run(client: Rc<LoopbackClient>, is_passive: bool) {
     let Some(registry) = client.registries.get(GROUP, "customresourcedefinitions") else { return };
     let root = registry.root("");
-    let (sim, mut registration) = (&client.env.sim, Registration::default());
+    let (sim, mut registration) = (&client.env.sim, Registration::new(!is_passive));
     let mut finalizer = Finalizer::default();
     loop {
         let listed = registry.storage.store.get_list(None, &RangeOptions::all(&root, true)).await;
@@ -29,6 +32,10 @@ pub(crate) async fn run(client: Rc<LoopbackClient>) {
             registration.clear();
             for item in &items {
                 let Some(crd) = item.downcast() else { continue };
+                if is_passive {
+                    serve(&client, crd);
+                    continue;
+                }
                 sim.set_cause(sim.caused_by(item.resource_version().cast_signed(), Origin::Relist));
                 sync(&client, crd).await;
                 finalizer.observe(&client, crd);
@@ -69,10 +76,15 @@ pub(crate) async fn run(client: Rc<LoopbackClient>) {
     }
 }
 
+/// Serves the resource of a definition if that is established.
+fn serve(client: &LoopbackClient, crd: &CustomResourceDefinition) {
+    client.registries.set_crd(crd.name(), if is_true(crd, "Established") { Crd::new(crd) } else { None });
+}
+
 /// Reconciles one definition. Its resource is served until the definition is gone.
 async fn sync(client: &LoopbackClient, crd: &CustomResourceDefinition) {
+    serve(client, crd);
     let established = is_true(crd, "Established");
-    client.registries.set_crd(crd.name(), if established { Crd::new(crd) } else { None });
     let now = Time::from_unix(client.env.unix_seconds());
     let mut next = crd.clone();
     if crd.spec().names() != crd.status().accepted_names() {

@@ -25,6 +25,8 @@ const RETRY_DELAY: Duration = Duration::from_secs(5);
 /// The APIServices that the definitions need.
 #[derive(Default)]
 pub(super) struct Registration {
+    /// Whether APIServices are written at all.
+    is_enabled: bool,
     /// The APIService names, such as `v1.stable.example.com`, by the name of their definition.
     wanted: IndexMap<String, Vec<String>>,
     /// The names at the last successful sync.
@@ -36,6 +38,10 @@ pub(super) struct Registration {
 }
 
 impl Registration {
+    pub fn new(is_enabled: bool) -> Registration {
+        Registration { is_enabled, ..Registration::default() }
+    }
+
     /// Forgets all definitions, before they are listed again.
     pub fn clear(&mut self) {
         self.wanted.clear();
@@ -74,7 +80,7 @@ impl Registration {
     /// Creates, restores and deletes APIServices if they or the served versions have changed.
     pub async fn sync(&mut self, client: &LoopbackClient) {
         let wanted: BTreeSet<String> = self.wanted.values().flatten().cloned().collect_tree();
-        if self.outdated || wanted != self.synced {
+        if self.is_enabled && (self.outdated || wanted != self.synced) {
             self.outdated = self.reconcile(client, &wanted).await.is_err();
             if !self.outdated {
                 self.synced = wanted;

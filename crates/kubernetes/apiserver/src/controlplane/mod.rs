@@ -9,6 +9,8 @@
 //! | 1 min | System namespaces and flow control objects |
 //! | 3 min | IPAddresses and node ports |
 //! | 1 h | Expired identity Leases, which are deleted |
+//!
+//! A [passive](crate::Flags::is_passive) server runs none of these loops, and no hook.
 
 mod bootstrap;
 mod crd_controller;
@@ -65,8 +67,10 @@ impl ControlPlane {
             process.spawn(compactor.clone().watch());
             process.spawn(compact_snapshots(env.sim.clone(), compactor, registries));
         }
-        process.spawn(crd_controller::run(self.loopback.clone()));
-        process.spawn(bootstrap::run(self.clone()));
+        process.spawn(crd_controller::run(self.loopback.clone(), flags.is_passive));
+        if !flags.is_passive {
+            process.spawn(bootstrap::run(self.clone()));
+        }
     }
 
     /// Deletes this server's leases, and removes it from the `kubernetes` Service (the pre-shutdown hooks).

@@ -105,6 +105,9 @@ pub struct Flags {
     pub service_account_key_files: Vec<String>,
     /// `--service-account-signing-key-file`. If it is empty, the default key is used.
     pub service_account_signing_key_file: String,
+    /// Whether the server only serves, so that etcd changes only at a client's request. It then creates, repairs and
+    /// collects nothing, and holds no lease. Upstream has no such mode, so no flag sets it.
+    pub is_passive: bool,
     /// The settings that have no effect here, but would have one upstream.
     pub not_modelled: Vec<UnmodelledSetting>,
     /// The warnings that upstream logs for these flags.
@@ -148,6 +151,7 @@ impl Default for Flags {
             service_account_issuers: vec!["https://kubernetes.default.svc".into()],
             service_account_key_files: Vec::new(),
             service_account_signing_key_file: String::new(),
+            is_passive: false,
             not_modelled: Vec::new(),
             warnings: Vec::new(),
         }

@@ -124,6 +124,10 @@ impl EtcdPool<'_> {
     fn cidrs(&self) -> Vec<Cidr> {
         let not_ready = |c: &Condition| c.r#type() == "Ready" && c.status() != "True";
         let all = self.allocator.registries.list("networking.k8s.io", "servicecidrs", "");
+        // Before 1.33 there were none, and a passive server does not create the default one.
+        if all.is_empty() && self.allocator.flags.is_passive {
+            return vec![Cidr::from_flags(&self.allocator.flags)];
+        }
         all.iter()
             .filter_map(|cidr| cidr.downcast::<ServiceCIDR>())
             .filter(|cidr| !cidr.is_terminating() && !cidr.status().conditions().iter().any(not_ready))
