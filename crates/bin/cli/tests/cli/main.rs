@@ -16,6 +16,7 @@ mod inspect;
 mod private_files;
 #[cfg(unix)]
 mod prompt;
+mod releases;
 mod restore;
 mod salvage;
 mod serve;
