@@ -22,7 +22,8 @@ enum Landmark {
 }
 use Landmark::{Api, GatedRole, Role, Rule};
 
-/// By minor release, from `plugin/pkg/auth/authorizer/rbac/bootstrappolicy/testdata` of each.
+/// By minor release, from `plugin/pkg/auth/authorizer/rbac/bootstrappolicy/testdata` of each. Check a new one against
+/// the latest patch of the release before, because fixes to roles are backported.
 const LANDMARKS: [(u8, Landmark); 18] = [
     (20, Role("monitoring")),
     (21, Api("v1.policy")),
@@ -43,7 +44,7 @@ const LANDMARKS: [(u8, Landmark); 18] = [
     ),
     (31, Rule("kube-scheduler", "leasecandidates")),
     (32, Rule("kube-scheduler", "volumeattachments")),
-    (33, Rule("controller:node-controller", "watch")),
+    (33, Rule("kubelet-api-admin", "nodes/configz")),
     (34, Rule("monitoring", "nodes/metrics")),
     (35, Rule("aggregate-to-view", "events.k8s.io")),
     (36, Rule("kube-scheduler", "resourceclaims/binding")),
