@@ -48,7 +48,7 @@ advice:
     1. Run `etcdctl snapshot save now.db` at once. The API server's next compaction can remove the old values. If it is too late, use your last backup.
     2. In the playground, open the file in Storage, search Keys for the name, and export the objects. The file stays on your computer. Or use the command:
 
-           etcdscope inspect now.db --namespace shop --deleted --export shop
+           etcdscope snapshot export now.db -n shop --deleted --dir shop
 
        For a backup from before the deletion, leave out `--deleted`. Encrypted Secrets need `--encryption-config`.
     3. Read the report, and run the `kubectl apply` command in it.
@@ -60,7 +60,7 @@ advice:
     1. 즉시 `etcdctl snapshot save now.db`를 실행하세요. API 서버의 다음 컴팩션에서 이전 값이 사라질 수 있습니다. 이미 늦었다면 마지막 백업을 사용하세요.
     2. 플레이그라운드의 ‘스토리지’ 보기에서 파일을 열고, ‘키’ 보기에서 이름을 검색해 오브젝트를 내보내세요. 파일은 컴퓨터 밖으로 전송되지 않습니다. 명령을 써도 됩니다.
 
-           etcdscope inspect now.db --namespace shop --deleted --export shop
+           etcdscope snapshot export now.db -n shop --deleted --dir shop
 
        삭제 전에 만든 백업이라면 `--deleted`를 빼세요. 암호화된 시크릿에는 `--encryption-config`가 필요합니다.
     3. 결과를 읽고, 거기에 나온 `kubectl apply` 명령을 실행하세요.
@@ -72,7 +72,7 @@ advice:
     1. すぐに`etcdctl snapshot save now.db`を実行してください。APIサーバーの次のコンパクションで古い値が消えることがあります。間に合わなかった場合は、直近のバックアップを使います。
     2. プレイグラウンドの「ストレージ」ビューでファイルを開き、「キー」ビューで名前を検索して、オブジェクトをエクスポートします。ファイルは外部に送信されません。コマンドも使えます。
 
-           etcdscope inspect now.db --namespace shop --deleted --export shop
+           etcdscope snapshot export now.db -n shop --deleted --dir shop
 
        削除前のバックアップでは、`--deleted`を外します。暗号化されたSecretには`--encryption-config`が必要です。
     3. 結果を読み、そこに示された`kubectl apply`コマンドを実行します。

@@ -102,7 +102,7 @@ test("snapshot: kubectl in the page", async ({ browser, open }) => {
   await app.showView("storage");
   await choose(app, "monday.db");
   await app.do("snapshot-kubectl");
-  await app.expectText('[data-cell="snapshot-outcome"]', "etcdscope run --snapshot monday.db");
+  await app.expectText('[data-cell="snapshot-outcome"]', "etcdscope snapshot kubectl monday.db");
   await app.select("#one-namespace", "shop-7");
   row("300 MB live: one namespace with kubectl, s", await seconds(() => app.do("kubectl-namespace")));
   expect(await app.run("kubectl get pods -A")).toContain("shop-7");

@@ -45,7 +45,7 @@ pub fn panel(ui: &Ui, state: &Snapshot, file: &OpenFile, at: Option<i64>, work: 
         Work::NotExported(Refusal::TooLarge { size, .. }) => html! {
             <>
                 { too_large(t, *size) }
-                { command(format!("etcdscope inspect {} --export DIR", quoted(&file.name))) }
+                { command(format!("etcdscope snapshot export {} --dir DIR", quoted(&file.name))) }
             </>
         },
         Work::NotCopied(Refusal::TooLarge { size, namespaces }) => {
@@ -53,7 +53,7 @@ pub fn panel(ui: &Ui, state: &Snapshot, file: &OpenFile, at: Option<i64>, work: 
             html! {
                 <>
                     { too_large(t, *size) }
-                    { command(format!("etcdscope run --snapshot {}{revision}", quoted(&file.name))) }
+                    { command(format!("etcdscope snapshot kubectl {}{revision} -- get ns", quoted(&file.name))) }
                     if !namespaces.is_empty() {
                         <OneNamespace ui={ui.clone()} {at} namespaces={namespaces.clone()} />
                     }
