@@ -141,7 +141,7 @@ for (const engine of BROWSERS) {
       await test.step("open a snapshot and a link in the single file", async () => {
         await tab.goto(`${SINGLE_FILE}#view=storage`);
         await tab.upload('[data-do="open-snapshot"]', SNAPSHOT);
-        expect(await tab.texts('[data-cell="keys"]')).toEqual([expect.stringContaining("400")]);
+        expect(await tab.texts('[data-cell="verdict"] h2')).toEqual(["This backup was not fully checked."]);
         await tab.goto(SINGLE_FILE + link.hash);
         expect(await tab.shows('[data-do="own"]')).toBe(true);
       });

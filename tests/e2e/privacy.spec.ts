@@ -122,7 +122,10 @@ type Way = Record<"snapshot" | "snapshotConfig" | "value" | "key" | "config", (a
 
 const asText = (enter: typeof type): Way => ({
   snapshot: async (app) => app.upload(await app.viewMenuItem("open-snapshot"), PRIVATE.fileName, SNAPSHOT),
-  snapshotConfig: (app) => enter(app, DECRYPT_BOX, CONFIGURATION),
+  snapshotConfig: async (app) => {
+    await enter(app, DECRYPT_BOX, CONFIGURATION);
+    if (enter === type) await app.do("use-keys");
+  },
   value: (app) => enter(app, VALUE_BOX, VALUE),
   key: (app) => enter(app, ".own .more input", PRIVATE.etcdKey),
   config: (app) => enter(app, CONFIG_BOX, CONFIGURATION),
@@ -140,7 +143,7 @@ const WAYS: Record<string, Way> = {
   "a paste too long for its box": { ...asText(paste), value: (app) => paste(app, VALUE_BOX, VALUE.padEnd(70_000)) },
   "the file chooser": {
     ...asText(paste),
-    snapshotConfig: (app) => app.upload(".snapshot-config button", "keys.yaml", CONFIGURATION),
+    snapshotConfig: (app) => app.upload('[data-do="choose-keys"]', "keys.yaml", CONFIGURATION),
     value: (app) => app.upload(".own button", "value.hex", VALUE),
   },
   dropping,
@@ -162,6 +165,8 @@ async function decrypt(app: App, way: Way) {
   await app.do("snapshot-decrypt");
   await way.snapshotConfig(app);
   expect((await app.download('[data-do="snapshot-export"]')).text).toContain(PRIVATE.secretUid);
+  await app.expectAbsent(DECRYPT_BOX);
+  await app.do("snapshot-close");
   await write(app);
 
   await app.showView("bytes");
@@ -308,6 +313,7 @@ test("a browser's profile has nothing of a snapshot, whichever field it was type
   await app.upload(await app.viewMenuItem("open-snapshot"), PRIVATE.fileName, recording("monday.db.gz"));
   await app.do("snapshot-decrypt");
   await app.fill(DECRYPT_BOX, recording("two-keys.yaml").toString());
+  await app.do("use-keys");
   await app.do("snapshot-kubectl");
   expect(await app.run("kubectl get secret db -n shop -o jsonpath={.data.password} | base64 -d; echo")).toBe(
     PRIVATE.password,

@@ -51,6 +51,7 @@ test("the single file measures a cluster and opens a snapshot", async ({ open })
   await app.showView("storage");
   const snapshot = gunzipSync(readFileSync(new URL("../golden/snapshots/kubernetes.db.gz", import.meta.url)));
   await app.upload(await app.viewMenuItem("open-snapshot"), "backup.db", snapshot);
+  await app.showView("storage");
   await app.expectText('[data-cell="keys"]', "400");
 });
 

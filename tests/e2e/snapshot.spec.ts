@@ -1,4 +1,4 @@
-// Opening a snapshot of a real cluster: the views that show it, decryption, export, comparison and damaged files.
+// Opening a snapshot of a real cluster: its screen and its verdict, decryption, export, comparison and damaged files.
 
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
@@ -9,13 +9,24 @@ import { JOURNEY, expect, test } from "./support/fixtures";
 const recording = (name: string) => readFileSync(new URL(`../golden/snapshots/${name}`, import.meta.url));
 const SNAPSHOT = gunzipSync(recording("kubernetes.db.gz"));
 const SECRET = "/registry/secrets/shop/encrypted";
+const VERDICT = '[data-cell="verdict"]';
+const OUTCOME = '[data-cell="snapshot-outcome"]';
 const openItem = (app: App) => app.viewMenuItem("open-snapshot");
 
-test("a snapshot is shown read-only, and its values can be decrypted and exported", JOURNEY, async ({ open }) => {
+async function supplyKeys(app: App, name: string) {
+  await app.do("snapshot-decrypt");
+  await app.upload('[data-do="choose-keys"]', name, recording(name));
+}
+
+test("a snapshot opens on its verdict, and its values can be decrypted and exported", JOURNEY, async ({ open }) => {
   const app = await open({ view: "storage" });
   await app.upload(await openItem(app), "backup.db", SNAPSHOT);
-  await app.expectText('[data-cell="keys"]', "400");
-  await app.expectText(".snapshot-bar", "Read-only");
+  await app.expectText(
+    VERDICT,
+    /is damaged.*Pod shop\/damaged.*2 values are encrypted, and need the cluster's EncryptionConfiguration/s,
+  );
+  await expect(app.locator(".dock")).toBeHidden();
+  await app.expectAccessible(".snapshot-screen");
 
   await app.showView("keys");
   await app.fill('[data-do="search-keys"]', SECRET);
@@ -23,25 +34,51 @@ test("a snapshot is shown read-only, and its values can be decrypted and exporte
   await app.expectText('[data-cell="snapshot-encrypted"]', "This value is encrypted");
   await app.do("snapshot-decrypt");
   await app.fill('[data-do="snapshot-config"]', recording("encryption.yaml").toString());
+  await app.do("use-keys");
+  await app.expectText(OUTCOME, "2 values were decrypted. 1 value cannot be read.");
+  await app.expectAbsent('[data-do="snapshot-config"]');
+  await expect(app.locator('[data-do="snapshot-decrypt"]')).toBeFocused();
   expect((await app.download('[data-do="snapshot-export"]')).text).toBe(recording("secret.yaml").toString());
-  await app.expectAccessible(".snapshot-bar");
+  await app.expectAccessible(".snapshot-screen");
 
   await app.showView("bytes");
   await expect(app.locator(".by")).toContainText("k8s:enc:aesgcm:v1:key1:");
-  await app.do("tools");
-  await expect(app.locator(".tool-menu [data-menu]")).toHaveText(["Stored key", "Request", "Your own bytes"]);
-  await app.press("Escape");
-  await expect(app.page).toHaveURL(/#view=bytes$/);
+  await expect(app.page).toHaveURL(/#view=storage&file=bytes$/);
 
-  await app.showView("raft");
-  await app.expectText(".snapshot-bar", "shows the simulated cluster, not backup.db");
   await app.do("snapshot-close");
   await app.showView("keys");
   await app.fill('[data-do="search-keys"]', "/shop/");
   await app.expectText(".view-headline", /(?<!\d)0 keys match, at revision [1-9]/);
 });
 
-test("reading can be cancelled, and a damaged file names its page", async ({ open }) => {
+test("shortcuts and drops do not reach the hidden cluster, to which Back returns", async ({ open }) => {
+  const app = await open({ view: "storage" });
+  await app.run("echo still here");
+  const editor = await app.text(".cm-content");
+  await app.upload(await openItem(app), "monday.db.gz", recording("monday.db.gz"));
+  await expect(app.locator("#region-main")).toBeFocused();
+  for (const key of [" ", "p", "l", "?", "`", "0", "ControlOrMeta+k", "ControlOrMeta+Enter"]) await app.press(key);
+  await app.drop(".snapshot-screen > .top", localFiles({ "pod.yaml": "kind: Pod" }));
+  await app.expectVisible('.snapshot-config [role="alert"]');
+  await expect(app.locator('[data-do="snapshot-config"]')).toBeFocused();
+  await app.drop(VERDICT, localFiles({ "keys.yaml": recording("two-keys.yaml") }));
+  await app.expectText(VERDICT, "This backup is good.");
+  await app.do("snapshot-forget");
+  await app.expectText(VERDICT, "not fully checked");
+
+  await app.showView("keys");
+  await app.act(app.page.goBack());
+  await app.expectVisible(VERDICT);
+  await app.act(app.page.goBack());
+  await app.expectVisible(".app:not(.paused, .presenting) .storage");
+  await app.expectAbsent(".sheet, dialog[open]");
+  expect([await app.text(".cm-content"), await app.terminal()]).toEqual([
+    editor,
+    expect.stringContaining("still here"),
+  ]);
+});
+
+test("reading can be cancelled, and only a damaged file that cannot be opened has a verdict", async ({ open }) => {
   const app = await open({ view: "storage" });
   // The next worker gets no messages, so the page cannot settle until the reading is cancelled.
   await app.page.evaluate(() => {
@@ -55,23 +92,27 @@ test("reading can be cancelled, and a damaged file names its page", async ({ ope
   const item = await openItem(app);
   const [chooser] = await Promise.all([app.page.waitForEvent("filechooser"), app.click(item)]);
   await chooser.setFiles(localFiles({ "backup.db": SNAPSHOT }));
-  await app.click('.snapshot-bar[data-state="reading"] [data-do="snapshot-close"]');
+  await app.click('.snapshot-screen:has([data-state="reading"]) [data-do="snapshot-close"]');
   await app.expectAbsent(".snapshot-bar");
   await app.upload(await openItem(app), "backup.db", SNAPSHOT.subarray(0, 50_000));
-  await app.expectText('.snapshot-bar[data-state="failed"]', "page 12: the file is truncated");
+  await app.expectText(VERDICT, /is damaged.*page 12: the file is truncated.*snapshot list backup.db --salvage/s);
+  await app.expectAccessible(".snapshot-screen");
+  await app.upload('[data-do="snapshot-another"]', "cut.zip", recording("kubernetes.db.zip").subarray(0, 9000));
+  await app.expectText(VERDICT, /is damaged.*truncated or corrupt/s);
+  await app.upload('[data-do="snapshot-another"]', "state.db", "SQLite format 3\0".padEnd(9000));
+  await app.expectText(`${VERDICT}[data-state="failed"]`, "this is an SQLite database");
 });
 
-test("gzip and k3s's zip open, and the terminal says what it queries", async ({ open }) => {
+test("gzip and k3s's zip open", async ({ open }) => {
   const app = await open({ view: "storage" });
   await app.upload(await openItem(app), "cut.gz", recording("kubernetes.db.gz").subarray(0, -1));
-  await app.expectText(".snapshot-bar", "truncated or corrupt");
-  await app.expectAbsent('.terminal [role="note"]');
+  await app.expectText(VERDICT, "truncated or corrupt");
   for (const type of ["gz", "zip"]) {
-    await app.drop(".storage", localFiles({ [`backup-${type}`]: recording(`kubernetes.db.${type}`) }));
-    await app.expectText('.snapshot-bar[data-state="shown"]', `backup-${type}`);
+    await app.drop(".snapshot-body", localFiles({ [`backup-${type}`]: recording(`kubernetes.db.${type}`) }));
+    await app.expectText(".snapshot-bar", `backup-${type}`);
+    await app.showView("storage");
     await app.expectText('[data-cell="keys"]', "400");
   }
-  await app.expectText('.terminal:not(.inactive) [role="note"]', "simulated cluster, not the snapshot");
 
   // The current value of this Secret is encrypted.
   await app.select('[data-do="listing"]', "Unencrypted Secrets");
@@ -87,6 +128,7 @@ test("plaintext in free pages is reported for a snapshot, and is unknown for a s
   await app.expectText(".unused-space", "The contents of free pages are not modelled here");
 
   await app.upload(await openItem(app), "backup.db.gz", recording("plaintext-in-free-pages.db.gz"));
+  await app.showView("storage");
   await app.click(app.locator(".finding", "2 plaintext copies of Secrets in unused space"));
   await app.expectText(".listing", "None in the stored revisions");
   await app.expectText(".unused-space", "Searched: 4 free pages");
@@ -94,13 +136,10 @@ test("plaintext in free pages is reported for a snapshot, and is unknown for a s
   await app.expectAccessible(".listing");
 });
 
-const OUTCOME = '[data-cell="snapshot-outcome"]';
-
 /** Opens Tuesday's snapshot, in which the namespace shop has been deleted, with its keys. */
 async function openTuesday(app: App) {
   await app.upload(await openItem(app), "tuesday.db.gz", recording("tuesday.db.gz"));
-  await app.do("snapshot-decrypt");
-  await app.fill('[data-do="snapshot-config"]', recording("two-keys.yaml").toString());
+  await supplyKeys(app, "two-keys.yaml");
 }
 
 test("two snapshots are compared, and the deleted objects are exported", async ({ open }) => {
@@ -129,13 +168,17 @@ test("two snapshots are compared, and the deleted objects are exported", async (
   await app.do("compare-revision");
   await app.expectText(".view-headline", "0 objects were deleted, 0 changed");
   await app.do("end-comparison");
-  await app.expectVisible(".storage");
+  await app.expectVisible(VERDICT);
 });
 
-test("a search finds deleted keys, and Encryption says which keys are in use", async ({ open }) => {
+test("a damaged value opens in Keys, a search finds deleted keys, and Encryption says which keys are in use", async ({
+  open,
+}) => {
   const app = await open({ view: "storage" });
   await openTuesday(app);
-  await app.showView("keys");
+  await app.expectText(VERDICT, /is damaged.*1 value cannot be read/s);
+  await app.click(app.locator(`${VERDICT} button`, "Secret keep/old"));
+  await app.expectText(".keys-view .view-layout", "keep/old");
   await app.fill('[data-do="search-keys"]', "secrets/shop");
   await app.expectText('[data-cell="deleted-keys"]', "3 deleted keys match");
   await app.click(app.locator(".deleted-keys button", "shop/db"));
@@ -152,8 +195,7 @@ test("a search finds deleted keys, and Encryption says which keys are in use", a
 /** Opens a snapshot with its keys in the Encryption view, and returns the row that has a text. */
 async function keyRow(app: App, file: string, config: string, text: string) {
   await app.upload(await openItem(app), file, recording(file));
-  await app.do("snapshot-decrypt");
-  await app.fill('[data-do="snapshot-config"]', recording(config).toString());
+  await supplyKeys(app, config);
   await app.showView("encryption");
   await expect(app.locator('[data-cell="census"]')).not.toContainText("No value uses it.");
   return app.locator('[data-cell="census"] tr', text);

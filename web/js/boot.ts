@@ -160,7 +160,8 @@ const api = {
       // Only another view or page of Learn adds a history entry. From an answer's cluster, Back leads to the answer.
       const from = new URLSearchParams(location.hash.slice(1));
       const differs = (name: string) => from.get(name) !== params.get(name);
-      const isNewEntry = from.has("view") && (differs("learn") || (differs("view") && !params.has("answer")));
+      const isNewView = params.has("file") ? differs("file") : differs("view") && !params.has("answer");
+      const isNewEntry = from.has("view") && (differs("learn") || isNewView);
       // The state is that of reader.ts.
       if (isNewEntry && !history.state) history.pushState(null, "", `#${params}`);
       else history.replaceState(history.state, "", `#${params}`);

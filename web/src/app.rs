@@ -20,6 +20,7 @@ use crate::frame::main_area::MainArea;
 use crate::frame::navigation::{self, Rail, ViewMenu};
 use crate::frame::palette::Palette;
 use crate::frame::panels::Sheet;
+use crate::frame::snapshot_screen::SnapshotScreen;
 use crate::frame::status;
 use crate::frame::top_bar::TopBar;
 use crate::highlight::DefaultField;
@@ -30,9 +31,11 @@ use crate::learn::scenario::ScenarioBar;
 use crate::state::components::api_server::SelectedServer;
 use crate::state::components::files::upload::UploadTarget;
 use crate::state::frame::layout::{self, Layout, Mode};
+use crate::state::frame::parts::ViewParts;
 use crate::state::frame::place::Place;
 use crate::state::frame::teaching::Teaching;
 use crate::state::highlight::Highlight;
+use crate::state::learn::Guidance;
 use crate::state::ptr::Ptr;
 use crate::state::view::frame::Tab;
 use crate::store::{Setter, Store, use_page};
@@ -87,11 +90,13 @@ fn frame(props: &Props) -> Html {
 
     query::set_context(query::QueryContext::new(&session, &view));
     let inspected = effects::editor::use_inspected(&session, &view);
+    let file = view.cluster.snapshot.as_ref();
+    let shown = effects::editor::use_inspected_in_file(file).unwrap_or_else(|| inspected.clone());
     let keys = Keys {
         ui: ui.clone(),
         session: session.clone(),
         view: view.clone(),
-        inspected: inspected.clone(),
+        inspected: shown.clone(),
         highlight: props.latest.clone(),
     };
 
@@ -101,13 +106,14 @@ fn frame(props: &Props) -> Html {
     crate::keys::use_shortcuts(&keys);
     effects::browser::use_address(&ui, &session, &view, embedded);
     crate::learn::article::use_links(&ui);
-    effects::highlight::use_pin(&ui, &session, &view, &inspected);
+    effects::highlight::use_pin(&ui, &session, &view, &shown);
+    // The control that opens or closes a file disappears with its screen.
+    use_effect_with(file.is_some(), |_| || _ = crate::dom::focus("#region-main"));
     effects::stepping::use_play(&ui, &session, &view);
     effects::sizing::use_run(&ui, &view);
     effects::editor::use_documents(&ui, &view, own);
 
-    let followed =
-        DefaultField(crate::state::inspected::followed(&session, &view, &inspected).map(Into::into));
+    let followed = DefaultField(crate::state::inspected::followed(&session, &view, &shown).map(Into::into));
     let slides = &session.slides;
     let bars = i32::from(ui.server.several) + i32::from(session.kind.is_for_teacher());
     let layout = Layout::new(view.environment.window, mode, &view.frame, bars, controls_clock);
@@ -150,8 +156,21 @@ fn frame(props: &Props) -> Html {
     html! {
         <ContextProvider<Glossary> context={glossary}>
             <ContextProvider<DefaultField> context={followed}>
+                // It comes first, so that a region is found here, and not among the hidden ones.
+                if let Some(file) = file.cloned() {
+                    <SnapshotScreen
+                        ui={Ui { guidance: Guidance::Free, parts: ViewParts::ALL, ..ui.clone() }}
+                        {file}
+                        value={shown.value}
+                        prefs={prefs.clone()}
+                        narrow={layout.narrow}
+                    />
+                    <FileDialog ui={ui.clone()} view={view.clone()} />
+                }
+                // Behind a file, the editor, the terminals and a lesson stay mounted, and keep their state.
                 <div
                     {class}
+                    hidden={file.is_some()}
                     style={layout.style()}
                     data-drop={upload::hint(&ui, &UploadTarget::Editor)}
                     ondrop={upload::on_drop(&ui, UploadTarget::Editor)}
@@ -172,7 +191,7 @@ fn frame(props: &Props) -> Html {
                         >
                             if slide.is_none() && !embedded { { status.clone() } }
                         </Presenter>
-                    } else if !embedded {
+                    } else if !embedded && file.is_none() {
                         <TopBar
                             ui={ui.clone()}
                             view_kind={view.shows_view().then_some(view.view_kind)}
@@ -232,7 +251,7 @@ fn frame(props: &Props) -> Html {
                             scenario={session.scenario.as_ref().map(|running| running.answer.clone())}
                         />
                     }
-                    if view.shows_view() {
+                    if view.shows_view() && file.is_none() {
                         if layout.has_rail() { <Rail ui={ui.clone()} current={view.view_kind} /> }
                         <MainArea
                             ui={ui.clone()}
@@ -250,13 +269,15 @@ fn frame(props: &Props) -> Html {
                         {inspected}
                         layout={layout.clone()}
                     />
-                    if layout.dock == layout::Dock::Pages { { navigation::pages(&ui, &view) } }
+                    if layout.dock == layout::Dock::Pages && file.is_none() {
+                        { navigation::pages(&ui, &view) }
+                    }
                     if slides.is_pending() && layout.presenting {
                         { teach::slide::preparing(t) }
                     } else if let Some(show) = slide.clone() {
                         <SlidePanels ui={ui.clone()} {show} view={view.clone()} />
                     }
-                    <FileDialog ui={ui.clone()} view={view.clone()} />
+                    if file.is_none() { <FileDialog ui={ui.clone()} view={view.clone()} /> }
                     if let Some((assignment, _)) = session.course.naming.clone() {
                         <NameDialog ui={ui.clone()} {assignment} learner={session.course.learner.clone()} />
                     }

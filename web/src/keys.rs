@@ -24,6 +24,7 @@ use crate::state::ptr::Ptr;
 use crate::state::session::Session;
 use crate::state::stepper::{StepperAction, StepperPosition};
 use crate::state::view::frame::{FrameAction, Tab};
+use crate::state::view::snapshot::{Snapshot, SnapshotAction};
 use crate::state::view::{Panel, View, ViewAction};
 use crate::state::views::keys::KeysAction;
 use crate::store::Handle;
@@ -69,6 +70,14 @@ impl Keys {
             return;
         }
         let command = e.ctrl_key() || e.meta_key();
+        if let Some(file) = &self.view.cluster.snapshot {
+            if !(command || e.alt_key() || e.is_composing() || e.default_prevented())
+                && self.press_in_file(file, e)
+            {
+                e.prevent_default();
+            }
+            return;
+        }
         if self.view.frame.presenting && !command && !e.alt_key() && self.turn_slide(e) {
             return e.prevent_default();
         }
@@ -131,6 +140,22 @@ impl Keys {
         if (!scrolls || navigates) && self.press(&e.key(), e.shift_key()) {
             e.prevent_default();
         }
+    }
+
+    /// Runs a shortcut of an opened file, and returns whether there is one. None reaches the hidden cluster.
+    fn press_in_file(&self, file: &Snapshot, e: &KeyboardEvent) -> bool {
+        let ui = &self.ui;
+        match e.key().as_str() {
+            "F6" => next_region(!e.shift_key()),
+            "Escape" if file.form.is_some() => ui.dispatch(SnapshotAction::Form(None)),
+            "Escape" if self.chosen().is_some() => ui.dispatch(HighlightAction::Pin(None)),
+            "Escape" if file.keys.at.or(file.keys.revision).is_some() => ui.dispatch(KeysAction::At(None)),
+            _ if typing(e) => return false,
+            "t" | "T" if file.view_kind == ViewKind::Keys => ui.dispatch(ViewAction::Table(!file.table)),
+            key @ ("[" | "]" | "g" | "G" | "f" | "F" | "c" | "C") => return self.press(key, e.shift_key()),
+            key => return VIEW_KEYS.contains(&key) && self.press(key, false),
+        }
+        true
     }
 
     /// Handles the keys of a presentation, and returns whether this is one. A clicker sends Page Down and Page Up,

@@ -172,6 +172,7 @@ export class App {
 
   /** Shows a view through the rail, or where there is none through the list behind the view's name. */
   async showView(name: string) {
+    if (await this.has(".snapshot-screen")) return this.click(`[data-view=${name}]`);
     if (await this.has(".app.focused")) await this.showAllControls();
     if (await this.has(".bottom-bar")) await this.click('[data-page="view"]');
     else if (await this.has(".app:is(.in-learn, [class*=teach-])")) await this.do("playground");

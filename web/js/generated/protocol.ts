@@ -273,6 +273,7 @@ export type SnapshotMessage = { "type": "opening", name: string, }
   | { "type": "copied" }
   | { "type": "progress", percent: number, }
   | { "type": "reply", bytes: Bytes, }
+  | { "type": "damaged", error: string, }
   | { "type": "failed", error: string, };
 export type Welcome = {
 /**

@@ -11,6 +11,9 @@ const TOO_LARGE = `the limit for a compressed snapshot is ${LIMIT / 2 ** 30} GiB
 const DAMAGED = "the compressed file is truncated or corrupt";
 const EMPTY = "it contains no data";
 
+// An error that is a verdict on the file, unlike a limit or a feature that is not supported.
+export class Damaged extends Error {}
+
 // Receives the share of the work that is done, from 0 to 1.
 type Progress = (done: number) => void;
 
@@ -75,7 +78,7 @@ async function gunzip(file: Slices, progress: Progress, limit: number) {
 async function unzip(file: Slices, progress: Progress, limit: number) {
   const files = await zip.entries(file).catch(damaged);
   const [entry] = files;
-  if (!entry) throw new Error(EMPTY);
+  if (!entry) throw new Damaged(EMPTY);
   if (files.length > 1) throw new Error(`the archive has ${files.length} files; extract the snapshot first`);
   if (!zip.isSupported(entry))
     throw new Error("the archive is encrypted or does not use deflate; extract the snapshot first");
@@ -110,10 +113,10 @@ async function* chunks(blob: Slices, progress: Progress) {
 
 function checkSize(size: number, limit: number) {
   if (size > limit) throw new Error(TOO_LARGE);
-  if (size === 0) throw new Error(EMPTY);
+  if (size === 0) throw new Damaged(EMPTY);
 }
 
 // Reports bad contents, unless the cause is that the browser could not read the file.
 function damaged(cause?: unknown): never {
-  throw cause instanceof DOMException ? cause : new Error(DAMAGED);
+  throw cause instanceof DOMException ? cause : new Damaged(DAMAGED);
 }

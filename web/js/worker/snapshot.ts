@@ -10,7 +10,7 @@ import {
   errorMessage,
 } from "../messages";
 import type { Slices } from "../slices";
-import { decompress } from "./decompress";
+import { Damaged, decompress } from "./decompress";
 import { Engine, EngineError } from "./engine";
 
 export class SnapshotReader {
@@ -38,7 +38,7 @@ export class SnapshotReader {
       if (request.type === "snapshot-open") this.engine = new Engine(request.module);
       await this.open(request.type === "snapshot-open" ? 0 : 1, request.file);
     } catch (error) {
-      this.post({ type: "failed", error: errorMessage(error) });
+      this.post({ type: error instanceof Damaged ? "damaged" : "failed", error: errorMessage(error) });
     }
   }
 

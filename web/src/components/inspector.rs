@@ -11,6 +11,7 @@ use crate::highlight::use_highlight;
 use crate::state::components::field_footer::paths_in;
 use crate::state::highlight::HighlightAction;
 use crate::state::ptr::Ptr;
+use crate::state::query::QueryState;
 use crate::state::view::ViewAction;
 use crate::state::views::bytes::{BytesAction, Subject};
 use crate::ui::Ui;
@@ -48,6 +49,25 @@ pub fn absent(t: T, source: Option<&DataSource>, revision: Option<i64>) -> Strin
         }
         Some(at) => say!(t, msg::KEYS_ABSENT_AT, n = num(at.unsigned_abs())),
         None => t.s(msg::KEYS_ABSENT).to_string(),
+    }
+}
+
+/// Renders the value that a key has at a revision, or says why there is none.
+pub fn stored(
+    ui: &Ui,
+    value: &QueryState<Ptr<Value>>,
+    source: Option<&DataSource>,
+    revision: Option<i64>,
+) -> Html {
+    match value {
+        QueryState::Found(value) => {
+            html! { <Inspector ui={ui.clone()} value={value.clone()} in_bytes={Subject::Stored} /> }
+        }
+        QueryState::NotFound(error) if error.is_empty() => {
+            html! { <p class="pad ink2">{ absent(ui.t, source, revision) }</p> }
+        }
+        QueryState::NotFound(error) => html! { <p class="err"><code lang="en">{ error }</code></p> },
+        QueryState::Loading | QueryState::Unavailable => Html::default(),
     }
 }
 

@@ -25,7 +25,6 @@ pub struct Props {
     /// A command is running.
     pub busy: bool,
     pub paused: bool,
-    pub beside_snapshot: bool,
     /// The command waits for a document that the editor is not showing.
     pub waits_for_editor: bool,
     /// The name and endpoint of a member that can serve, while etcdctl's default endpoint is stopped.
@@ -47,9 +46,7 @@ pub fn terminal_pane(props: &Props) -> Html {
             aria-label={name.clone()}
         >
             <Screen ui={props.ui.clone()} {id} label={name} />
-            if props.beside_snapshot {
-                <p class="command-writes" role="note">{ t.s(msg::TERMINAL_SIMULATED) }</p>
-            } else if let Some((member, endpoint)) = props.other_endpoint.as_ref().filter(|_| !props.busy) {
+            if let Some((member, endpoint)) = props.other_endpoint.as_ref().filter(|_| !props.busy) {
                 <p class="command-writes" role="note">
                     { say!(t, msg::TERMINAL_UNREACHED, endpoint, member) }
                 </p>
@@ -66,9 +63,7 @@ pub fn terminal_pane(props: &Props) -> Html {
                     </button>
                 </p>
             }
-            if let Some(note) = note(props) {
-                { note }
-            }
+            if let Some(note) = note(props) { { note } }
         </div>
     }
 }

@@ -10,6 +10,7 @@ use super::prefs::Prefs;
 use super::terminals;
 use crate::state::learn::Launch;
 use crate::state::session::Session;
+use crate::state::view::snapshot::SnapshotAction;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::sizing::{Form, SizingAction};
 use crate::ui::Ui;
@@ -32,7 +33,11 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
     let dispatcher = ui.dispatcher.clone();
     use_effect_with(session.scenario.is_some(), move |&shows_answer| {
         let listener = EventListener::new(&window(), "popstate", move |_| {
-            let learn = address::learn_page();
+            let (learn, file) =
+                (address::learn_page(), host::param("file").and_then(|id| ViewKind::from_id(&id)));
+            if file.is_none() {
+                dispatcher.dispatch(SnapshotAction::Close);
+            }
             if let Some(kind) = address::named() {
                 dispatcher.dispatch(ViewAction::Show(kind));
                 if kind == ViewKind::Sizing {
@@ -45,6 +50,9 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
                 }
             }
             dispatcher.dispatch(ViewAction::Learn(learn));
+            if let Some(kind) = file {
+                dispatcher.dispatch(SnapshotAction::Show(kind));
+            }
         });
         move || drop(listener)
     });

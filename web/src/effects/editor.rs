@@ -10,7 +10,7 @@ use protocol::samples::SAMPLES;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::query::{self, EXCERPT, QueryState, WHOLE, use_query};
+use super::query::{self, EXCERPT, QueryOrigin, QueryState, WHOLE, use_query, use_query_of};
 use super::storage::{pref, set_pref};
 use crate::host;
 use crate::state::components::documents::{Doc, DocumentAction, Documents};
@@ -18,7 +18,9 @@ use crate::state::components::files::rules;
 use crate::state::inspected::{self, Inspected};
 use crate::state::page::FileIntent;
 use crate::state::session::Session;
+use crate::state::view::snapshot::Snapshot;
 use crate::state::view::{View, ViewAction};
+use crate::state::views::bytes::BytesSource;
 use crate::ui::Ui;
 
 /// With `own`, the user's own cluster is running and unsaved text is stored for the next visit.
@@ -63,15 +65,28 @@ pub fn use_documents(ui: &Ui, view: &View, own: bool) {
 /// Returns the current view's value and the editor's parsed text.
 #[hook]
 pub fn use_inspected(session: &Session, view: &View) -> Inspected {
-    let outline = view.view_kind == ViewKind::Bytes;
-    let len = if outline && view.bytes.is_hex() { WHOLE } else { EXCERPT };
-    let value = use_query(inspected::source(session, view).map(|source| ValueQuery { source, len, outline }));
+    let value = use_query(
+        inspected::source(session, view).map(|source| value_query(source, view.view_kind, &view.bytes)),
+    );
     let text = &view.editor.doc.text;
     // With one document there is nothing to choose, and the text is not parsed again for each request.
     let object =
         value.found().filter(|_| text.contains("\n---")).and_then(|value| inspected::identity(&value));
     let text = use_query(Some(query::value(Source::Text { text: text.to_string(), object }, EXCERPT)));
     Inspected { value, text: text.found() }
+}
+
+/// Returns the value that is selected in an opened file, if there is a file.
+#[hook]
+pub fn use_inspected_in_file(file: Option<&Snapshot>) -> Option<Inspected> {
+    let query = file.and_then(|file| Some(value_query(file.source()?, file.view_kind, &file.bytes)));
+    let value = use_query_of(QueryOrigin::File, query);
+    file.map(|_| Inspected { value, text: None })
+}
+
+fn value_query(source: Source, kind: ViewKind, bytes: &BytesSource) -> ValueQuery {
+    let outline = kind == ViewKind::Bytes;
+    ValueQuery { source, len: if outline && bytes.is_hex() { WHOLE } else { EXCERPT }, outline }
 }
 
 /// The size limit of a stored text that the user has not edited, in bytes. It can be a stranger's, and is drawn before

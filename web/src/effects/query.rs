@@ -13,15 +13,23 @@ thread_local! {
     static REGISTRY: RefCell<Registry> = RefCell::default();
 }
 
-/// Subscribes to a query while the component is mounted, and renders it again with each result.
+/// Subscribes to a query while the component is mounted, and renders it again with each result. It goes to the
+/// cluster, unless the component is part of an opened file's screen.
 #[hook]
 pub fn use_query<Q: Query>(query: Option<Q>) -> QueryState<Ptr<Q::Result>> {
+    let origin = use_context().unwrap_or(QueryOrigin::Cluster);
+    use_query_of(origin, query)
+}
+
+/// Like [`use_query`], with a given origin.
+#[hook]
+pub fn use_query_of<Q: Query>(origin: QueryOrigin, query: Option<Q>) -> QueryState<Ptr<Q::Result>> {
     let update = use_force_update();
     let notify = move |_: QueryState<Ptr<Q::Result>>| update.force_update();
     let observer =
         use_memo((), |()| Observer(REGISTRY.with_borrow_mut(|registry| registry.add_observer(notify))));
     use_effect(flush);
-    REGISTRY.with_borrow_mut(|registry| registry.observe(observer.0, query))
+    REGISTRY.with_borrow_mut(|registry| registry.observe(observer.0, origin, query))
 }
 
 struct Observer(ObserverId);

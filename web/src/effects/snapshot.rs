@@ -37,6 +37,7 @@ pub(super) fn request(request: &Request) {
         Request::Configure(_) => -1,
         Request::Export { .. } => -2,
         Request::ExportObjects { .. } | Request::Copy { .. } => -3,
+        Request::Verify => -4,
     };
     post(slot, &protocol::encode(request));
 }

@@ -60,8 +60,7 @@ impl Status {
 fn line_of_view(props @ PageProps { ui, session, view }: &PageProps) -> Html {
     let (t, kind, request) = (ui.t, view.view_kind, &session.path.request);
     let selection = || ChangesQuery { selection: view.cluster.changes.selection.clone() };
-    let changes =
-        use_query((kind == ViewKind::Changes && view.shown_file().is_none()).then(selection)).found();
+    let changes = use_query((kind == ViewKind::Changes).then(selection)).found();
     let named = Named::of(session, view, changes.as_deref());
     let run = match &named {
         Some(Named::Command(run)) => Some(*run),

@@ -170,7 +170,6 @@ pub fn dock(props: &Props) -> Html {
                             visible={visible(Tab::Terminal(id))}
                             busy={session.busy(id)}
                             paused={session.paused()}
-                            beside_snapshot={view.shown_file().is_some()}
                             waits_for_editor={waiting(id) && !shown_in_editor(id)}
                             other_endpoint={other_endpoint.clone()}
                         />

@@ -7,7 +7,6 @@ use super::navigation::ViewMenu;
 use super::transport::Transport;
 use crate::components::api_servers;
 use crate::components::size::use_size;
-use crate::components::snapshot::SnapshotBar;
 use crate::components::upload;
 use crate::effects::query::{self, use_query};
 use crate::state::inspected::Inspected;
@@ -49,8 +48,7 @@ pub fn main_area(Props { ui, session, view, inspected, has_menu, has_footer }: &
                     if *has_menu { <ViewMenu ui={ui.clone()} current={kind} /> }
                     { super::command::line(ui, session, view) }
                 </header>
-                <SnapshotBar ui={ui.clone()} view={view.clone()} value={inspected.value.found()} />
-                if view.shown_file().is_none() { { api_servers::bar(ui, session, view, requests) } }
+                { api_servers::bar(ui, session, view, requests) }
                 <section
                     class="view"
                     id="region-main"

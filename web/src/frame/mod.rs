@@ -11,6 +11,7 @@ pub mod navigation;
 pub mod palette;
 pub mod panels;
 mod rewind;
+pub mod snapshot_screen;
 pub mod status;
 pub mod top_bar;
 pub mod transport;

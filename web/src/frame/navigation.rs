@@ -39,20 +39,19 @@ fn view_icon(kind: ViewKind) -> Html {
     })
 }
 
+/// Renders the button that opens a view.
+pub fn view_button(t: T, kind: ViewKind, current: ViewKind, open: Callback<MouseEvent>) -> Html {
+    html! {
+        <button aria-current={(kind == current).then_some("page")} data-view={kind.id()} onclick={open}>
+            { view_icon(kind) }
+            <span>{ t.s(terms::view(kind)) }</span>
+        </button>
+    }
+}
+
 /// Renders a button for each view, under the part that it looks into.
 fn groups(t: T, current: ViewKind, open: Callback<ViewKind>) -> Html {
-    let item = |&kind: &ViewKind| {
-        html! {
-            <button
-                aria-current={(kind == current).then_some("page")}
-                data-view={kind.id()}
-                onclick={open.reform(move |_| kind)}
-            >
-                { view_icon(kind) }
-                <span>{ t.s(terms::view(kind)) }</span>
-            </button>
-        }
-    };
+    let item = |&kind: &ViewKind| view_button(t, kind, current, open.reform(move |_| kind));
     let group = |(part, views): (Option<Part>, &[ViewKind])| {
         let (class, name) = part
             .map(|part| match part {

@@ -30,9 +30,8 @@ use self::raft::Raft;
 use self::sizing::SizingView;
 use self::storage::StorageView;
 use self::watch_cache::CacheView;
-use crate::components::inspector::{Inspector, absent};
+use crate::components::inspector::{Inspector, stored};
 use crate::components::size::Size;
-use crate::components::snapshot::{CensusView, DifferencesView};
 use crate::effects::query::QueryState;
 use crate::state::following::command::Followed;
 use crate::state::following::is_start_screen;
@@ -55,17 +54,12 @@ pub fn main(
     size: Size,
 ) -> Html {
     let (ui, table) = (ui.clone(), view.presentation().table);
-    let file = view.shown_file().is_some();
     // The key discards a view's local state with its cluster. Input made while the first one loads is kept.
     let cluster = session.cluster_number.max(1);
     let not_found =
         if let QueryState::NotFound(reason) = &inspected.value { Some(reason.clone()) } else { None };
-    let (snapshot, is_start) = (&view.cluster.snapshot, is_start_screen(session, view));
+    let is_start = is_start_screen(session, view);
     match view.view_kind {
-        ViewKind::Encryption if file => html! { <CensusView {ui} /> },
-        ViewKind::Changes if let Some(comparison) = snapshot.comparison.clone().filter(|_| file) => {
-            html! { <DifferencesView {ui} state={snapshot.clone()} {comparison} /> }
-        }
         ViewKind::Overview if is_start && ui.parts.tools != Tools::None => html! {
             <div class="overview">
                 { for session.now.holds.iter().map(|held| overview::hold_bar(&ui, held)) }
@@ -129,7 +123,6 @@ pub fn main(
                 {not_found}
                 path={session.path.clone()}
                 span={view.bytes.span}
-                read_only={file}
             />
         },
         ViewKind::Keys => html! {
@@ -139,7 +132,6 @@ pub fn main(
                 cluster={session.cluster.clone()}
                 selection={view.cluster.keys.clone()}
                 value={inspected.value.found()}
-                file={file.then(|| snapshot.clone())}
                 {table}
                 {size}
             />
@@ -174,7 +166,6 @@ pub fn main(
         ViewKind::Storage => html! {
             <StorageView
                 {ui}
-                read_only={file}
                 cluster={session.cluster.clone()}
                 selection={view.cluster.storage.clone()}
                 epoch={session.timeline.epoch}
@@ -199,10 +190,8 @@ pub fn detail(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, inspected
         value.map(|value| html! { <Inspector ui={ui.clone()} {value} {in_bytes} /> })
     };
     let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };
-    let source = view.shown_file().is_none().then_some(&session.cluster.source);
     let empty = || message(t.s(msg::INSPECTOR_EMPTY));
     match view.view_kind {
-        ViewKind::Encryption if source.is_none() => message(t.s(msg::SNAPSHOT_CONFIG_DETAIL)),
         ViewKind::Overview
         | ViewKind::Changes
         | ViewKind::Cache
@@ -218,15 +207,9 @@ pub fn detail(ui: &Ui, session: &Handle<Session>, view: &Handle<View>, inspected
         }
         ViewKind::Bytes => inspector(inspected.value.found(), None).unwrap_or_else(empty),
         ViewKind::Keys if view.cluster.keys.key.is_none() => message(t.s(msg::DETAIL_VALUE_NONE)),
-        ViewKind::Keys => inspector(inspected.value.found(), Some(Subject::Stored)).unwrap_or_else(|| {
-            match &inspected.value {
-                QueryState::NotFound(error) if error.is_empty() => {
-                    message(&absent(t, source, view.cluster.keys.revision))
-                }
-                QueryState::NotFound(error) => html! { <p class="err"><code lang="en">{ error }</code></p> },
-                _ => Html::default(),
-            }
-        }),
+        ViewKind::Keys => {
+            stored(&ui, &inspected.value, Some(&session.cluster.source), view.cluster.keys.revision)
+        }
         ViewKind::Encryption => html! { <ConfigurationInForce {ui} /> },
         ViewKind::Storage => storage::page_uses(t),
     }

@@ -116,8 +116,10 @@ fn finish(
 fn browse(file: &Bytes, serves: bool) -> Result<(), String> {
     let mut session = SnapshotSession::default();
     let step = session.open(file.len() as u64)?;
-    let FileResponse::Done(Reply::Opened(info)) = finish(&mut session, file, step)? else {
-        panic!("the file opens")
+    let info = match finish(&mut session, file, step)? {
+        FileResponse::Done(Reply::Opened(info)) => info,
+        FileResponse::Done(Reply::Damaged(error)) => return Err(error),
+        _ => panic!("the file opens or is damaged"),
     };
     let step = session.open_other(file.len() as u64)?;
     finish(&mut session, file, step).expect("it opens again");

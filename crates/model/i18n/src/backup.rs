@@ -162,7 +162,7 @@ pub fn stored_as(t: T, prefix: &str) -> String {
     }
 }
 
-/// Returns whether all is well with how a file's values are stored, the main finding, and the others.
+/// Returns whether a file is free of Secrets in plaintext, the sentence that says so, and where they are.
 pub fn census(t: T, census: &Census) -> (bool, [String; 2]) {
     let secrets = census.encryption.iter().find(|used| used.resource == "secrets" && used.prefix.is_empty());
     let exposure = secrets.and_then(|used| match used.verdict {
@@ -172,15 +172,7 @@ pub fn census(t: T, census: &Census) -> (bool, [String; 2]) {
         _ => None,
     });
     let lead = t.s(if exposure.is_some() { msg::BACKUP_EXPOSED } else { msg::BACKUP_NOT_EXPOSED });
-    let [failed, unchecked] = [census.failures.len() as u64, census.unchecked()];
-    let is_sound = exposure.is_none() && failed == 0;
-    let failed = (failed > 0).then(|| say!(t, msg::BACKUP_FAILED, n = num(failed)));
-    let unchecked = (unchecked > 0).then(|| say!(t, msg::BACKUP_UNCHECKED, n = num(unchecked)));
-    let [exposure, failed, unchecked] = [exposure, failed, unchecked].map(Option::unwrap_or_default);
-    match exposure.is_empty() && !failed.is_empty() {
-        true => (false, [failed, t.join(&[lead, &unchecked])]),
-        false => (is_sound, [lead.into(), t.join(&[&exposure, &failed, &unchecked])]),
-    }
+    (exposure.is_none(), [lead.into(), exposure.unwrap_or_default()])
 }
 
 /// Says what is left to do about a key or about plaintext, and how many of its values have failed.

@@ -73,7 +73,7 @@ impl Headline {
         match source {
             Some(DataSource::Current(copy)) => Headline { source: copy_name(t, copy), ..self },
             Some(source) => doubt(t, source).unwrap_or(self),
-            None => Headline { source: t.s(msg::LINE_SOURCE_FILE).into(), ..self },
+            None => self,
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::backup::{self, stored_as};
 use crate::headline::Tone;
 use crate::{T, msg, num, say};
 use protocol::backup::{ReleaseGuess, ValueError};
-use protocol::verification::{Damage, Passed, Unchecked, Verdict};
+use protocol::verification::{Damage, Passed, Unchecked, Verdict, Verification};
 
 /// Returns the verdict in one sentence, and how to draw it.
 pub fn verdict(t: T, verdict: Verdict) -> (Tone, &'static str) {
@@ -48,6 +48,21 @@ pub fn unchecked(t: T, unchecked: &Unchecked) -> String {
         Unchecked::NotModelled(failures) => say!(t, msg::VERIFY_NOT_MODELLED, n = num(failures.len() as u64)),
         Unchecked::CorruptAlarm => t.s(msg::VERIFY_ALARM).into(),
     }
+}
+
+/// Says how many values a configuration has decrypted, and then which still cannot be read.
+pub fn decryption(t: T, verification: &Verification) -> (String, Vec<String>) {
+    let failed =
+        verification.damage.iter().filter(|d| matches!(d, Damage::Values(_)));
+    let encrypted = verification
+        .unchecked
+        .iter()
+        .filter(|u| matches!(u, Unchecked::MissingKey { .. } | Unchecked::WrongKey { .. } | Unchecked::Kms(_)));
+    let lead = match verification.passed.as_ref().map_or(0, |passed| passed.decrypted) {
+        0 => t.s(msg::SNAPSHOT_DECRYPTED_NOTHING).into(),
+        count => say!(t, msg::VERIFY_DECRYPTED, n = num(count)),
+    };
+    (lead, failed.map(|d| damage(t, d)).chain(encrypted.map(|u| unchecked(t, u))).collect())
 }
 
 /// Says what has passed, and what no verdict covers. The first sentence is the main one.

@@ -4,7 +4,7 @@
 //! input log. The engine does no I/O: it responds with the byte range that it needs until it has a [`Reply`].
 
 use crate::backup::{Baseline, ChangeGroup, ChangeKind, ExportReport, Identity};
-use crate::query::{Source, ValueQuery};
+use crate::verification::Verification;
 use crate::{AnyQuery, QueryResult, SubscriptionId};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -12,10 +12,13 @@ use std::ops::Range;
 /// A request about the open file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {
-    /// Evaluates a query for which [`supports`] is true, once.
+    /// Evaluates a query, once.
     Query { id: SubscriptionId, query: AnyQuery },
-    /// Sets the text of the EncryptionConfiguration that decrypts values. A blank one removes it.
+    /// Sets the text of the EncryptionConfiguration that decrypts values. A blank one removes it, and an invalid one
+    /// changes nothing.
     Configure(String),
+    /// Checks the next part of the file. Repeat it until there is a verdict; other requests can come in between.
+    Verify,
     /// Decodes the value that a key had at a revision, as YAML.
     Export { key: Vec<u8>, revision: i64 },
     /// Writes objects as one YAML file: to be applied, or with all their fields.
@@ -98,14 +101,18 @@ pub enum Refusal {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Reply {
     Opened(FileInfo),
+    /// The file is truncated, has a damaged page, or is no database, as this untranslated error says.
+    Damaged(String),
     /// The second file has been read.
     OpenedOther(FileInfo),
     Query {
         id: SubscriptionId,
         result: QueryResult,
     },
-    /// kube-apiserver's message, if the configuration is invalid.
-    Configure(Result<(), String>),
+    /// Whether there is a configuration now, or kube-apiserver's message if it is invalid.
+    Configure(Result<bool, String>),
+    /// `None` while values are left to check.
+    Verify(Option<Verification>),
     /// A file name and the YAML, or why the value cannot be decoded.
     Export(Result<(String, String), String>),
     /// A file name, the YAML, and what to know about it.
@@ -135,25 +142,6 @@ pub enum Checksum {
     Valid,
     /// The file changed after it was saved, and `etcdutl snapshot restore` would refuse it.
     Mismatch,
-}
-
-/// Returns whether a file can be the subject of a query.
-pub fn supports(query: &AnyQuery) -> bool {
-    matches!(
-        query,
-        AnyQuery::Database(_)
-            | AnyQuery::PageMap(_)
-            | AnyQuery::Page(_)
-            | AnyQuery::Keys(_)
-            | AnyQuery::Key(_)
-            | AnyQuery::Compare(_)
-            | AnyQuery::Versions(_)
-            | AnyQuery::Census(_)
-            | AnyQuery::Differences(_)
-            | AnyQuery::DeletedKeys(_)
-            | AnyQuery::OldObject(_)
-            | AnyQuery::Value(ValueQuery { source: Source::Stored { .. }, .. })
-    )
 }
 
 /// The engine's response to an operation on the file.

@@ -14,11 +14,10 @@ use crate::views::bytes::Subject;
 /// Returns the URL's parameters for the current state.
 pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     let mut out = vec![("view", v.view_kind.id().to_string())];
-    // Nothing of an open file, or of a cluster with real data, appears in the URL.
+    // Of an opened file, the URL has only the view, for Back. Nothing of a cluster with real data appears in it either.
+    out.extend(v.cluster.snapshot.as_ref().map(|file| ("file", file.view_kind.id().to_string())));
     let is_private = s.kind.properties().sharing == Sharing::Never;
-    let stored = matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes)
-        && v.cluster.snapshot.file().is_none()
-        && !is_private;
+    let stored = matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes) && !is_private;
     // A key that is not text cannot appear in a URL.
     if let Some(key) = v.cluster.keys.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key)
     {

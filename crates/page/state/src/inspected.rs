@@ -102,7 +102,10 @@ pub fn source(session: &Session, view: &View) -> Option<Source> {
 /// screen, or else of the editor's text. There is none while a lesson asks the learner to find one.
 pub fn followed(session: &Session, view: &View, inspected: &Inspected) -> Option<String> {
     let picture = &view.cluster.picture;
+    let of_value =
+        || inspected.value.found().and_then(|value| value.written.clone().or(value.followed.clone()));
     match source(session, view) {
+        _ if view.cluster.snapshot.is_some() => of_value(),
         _ if view.frame.lesson.needs.finds_field => None,
         _ if view.view_kind == ViewKind::Overview && picture.tab != OverviewTab::Phases => {
             picture.tab.follows_field().then(|| picture.field.clone())
@@ -111,7 +114,7 @@ pub fn followed(session: &Session, view: &View, inspected: &Inspected) -> Option
         Some(Source::Request { trace, .. }) if trace == Some(session.path.request.trace) => {
             session.path.explanation.followed.clone()
         }
-        Some(_) => inspected.value.found().and_then(|value| value.written.clone().or(value.followed.clone())),
+        Some(_) => of_value(),
     }
 }
 

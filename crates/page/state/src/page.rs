@@ -28,6 +28,7 @@ mod queries;
 mod results;
 mod scenario;
 mod slides;
+mod snapshot;
 mod stepping;
 mod worker;
 
@@ -62,6 +63,8 @@ pub struct Page {
     session: Rc<Session>,
     view: Rc<View>,
     highlight: Rc<Highlight>,
+    /// That of the opened file, which no rule sees.
+    snapshot_highlight: Rc<Highlight>,
     /// The lesson in the URL, until the first cluster runs.
     linked_lesson: Option<LinkedLesson>,
     subscriptions: queries::Subscriptions,
@@ -115,6 +118,7 @@ impl Page {
             session: Rc::new(Session { course, ..Session::default() }),
             view: Rc::new(view),
             highlight: Rc::default(),
+            snapshot_highlight: Rc::default(),
             linked_lesson,
             subscriptions: Default::default(),
             handled: Default::default(),
@@ -137,7 +141,7 @@ impl Page {
 
     /// Returns the highlighted field.
     pub fn highlight(&self) -> &Rc<Highlight> {
-        &self.highlight
+        if self.view.cluster.snapshot.is_some() { &self.snapshot_highlight } else { &self.highlight }
     }
 
     fn state(&self) -> Before {

@@ -115,8 +115,8 @@ pub struct View {
 /// The selections and settings that refer to the running cluster, and end with it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClusterView {
-    /// The database file that the user opened.
-    pub snapshot: Snapshot,
+    /// The database file that the user opened. It hides the cluster.
+    pub snapshot: Option<Snapshot>,
     /// The index of the API server that the views show.
     pub api_server: usize,
     /// How each view presents its data; see [`View::presentation`].
@@ -158,7 +158,7 @@ pub struct ClusterView {
 impl Default for ClusterView {
     fn default() -> Self {
         ClusterView {
-            snapshot: Default::default(),
+            snapshot: None,
             api_server: 0,
             presentations: Default::default(),
             scenario: None,
@@ -354,10 +354,9 @@ impl View {
     fn select_latest_write(&mut self) {
         let follows = self.view_kind == ViewKind::Keys
             || self.view_kind == ViewKind::Bytes && self.cluster.keys.follows_writes;
-        let shows_cluster = follows && self.cluster.snapshot.file().is_none();
         // Finding the key can be the task of a lesson.
         self.cluster.keys.list.latest.take_if(|_| self.frame.lesson.needs.finds_key);
-        if let Some(written) = self.cluster.keys.list.latest.take_if(|_| shows_cluster) {
+        if let Some(written) = self.cluster.keys.list.latest.take_if(|_| follows) {
             self.cluster.keys.apply(KeysAction::Select(Some(written.key.into())));
             // Bytes shows the stored key as it is now.
             let revision = written.revision.filter(|_| self.view_kind == ViewKind::Keys);
@@ -386,6 +385,17 @@ impl View {
         }
     }
 
+    /// Returns the state after an action of the user's, who sees only the file while there is one.
+    pub(crate) fn reduce_on_screen(self: Rc<Self>, action: ViewAction) -> Rc<Self> {
+        let Some(mut snapshot) = self.cluster.snapshot.clone() else { return self.reduce(action) };
+        if let Some(action) = snapshot.take(action) {
+            return self.reduce(action);
+        }
+        let mut view = (*self).clone();
+        view.cluster.snapshot = Some(snapshot);
+        if view == *self { self } else { view.into() }
+    }
+
     /// Returns the state after an action.
     pub fn reduce(self: Rc<Self>, action: ViewAction) -> Rc<Self> {
         let mut v = (*self).clone();
@@ -396,8 +406,10 @@ impl View {
             ViewAction::Resize(size) => v.environment.window = size,
             ViewAction::Show(kind) => {
                 v.show(kind);
-                let nothing_selected = v.cluster.keys.key.is_none() && v.cluster.snapshot.file().is_none();
-                if kind == ViewKind::Bytes && v.bytes.subject == Subject::Stored && nothing_selected {
+                if kind == ViewKind::Bytes
+                    && v.bytes.subject == Subject::Stored
+                    && v.cluster.keys.key.is_none()
+                {
                     v.bytes.subject = Subject::Request;
                 }
             }
@@ -445,7 +457,7 @@ impl View {
                 v.editor.opening = path.as_deref().map(abbreviate);
             }
             ViewAction::Files(action) => v.apply_files(action),
-            ViewAction::Snapshot(action) => v.apply_snapshot(action),
+            ViewAction::Snapshot(action) => action.apply(&mut v.cluster.snapshot),
             ViewAction::ApiServer(index) => v.cluster.api_server = index,
             ViewAction::Scenario(action) => action.apply(&mut v.cluster.scenario),
             ViewAction::Changes(action) => v.cluster.changes.apply(action),

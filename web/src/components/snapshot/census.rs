@@ -2,17 +2,13 @@
 
 use i18n::headline::{Headline, Tone};
 use i18n::{T, backup, msg, num, say};
-use protocol::ViewKind;
-use protocol::backup::{Census, Failure, KeyUse, KeyVerdict, ResourceVersions};
+use protocol::backup::{Census, KeyUse, KeyVerdict, ResourceVersions};
 use protocol::query::CensusQuery;
-use protocol::query::storage::MAX_LISTED;
 use yew::prelude::*;
 
 use crate::components::view_layout::ViewLayout;
 use crate::effects::query::use_query;
-use crate::state::view::ViewAction;
-use crate::state::views::keys::KeysAction;
-use crate::ui::{Ui, UiProps};
+use crate::ui::UiProps;
 
 fn checking(t: T) -> Html {
     html! { <p class="pad ink2" role="status">{ t.s(msg::SNAPSHOT_CHECKING) }</p> }
@@ -45,14 +41,6 @@ pub fn census_view(UiProps { ui }: &UiProps) -> Html {
                 { say!(t, msg::SNAPSHOT_OTHER_VALUES, n = num(census.other_values)) }
             </p>
             for sentence in backup::caveats(t, &census) { <p class="ink2">{ sentence }</p> }
-            if !census.failures.is_empty() {
-                <ul class="failures">
-                    { for census.failures.iter().take(MAX_LISTED).map(|failure| self::failure(ui, failure)) }
-                    if let Some(more @ 1..) = census.failures.len().checked_sub(MAX_LISTED) {
-                        <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(more as u64)) }</li>
-                    }
-                </ul>
-            }
         </div>
     };
     let detail = html! {
@@ -102,18 +90,6 @@ fn key_use(t: T, used: &KeyUse) -> Html {
             { used.in_free_pages.map_or(html! { <td class="numeric ink2">{ "–" }</td> }, count) }
             <td class="wrap">{ verdict }{ " " }<span class="bad">{ failed }</span></td>
         </tr>
-    }
-}
-
-fn failure(ui: &Ui, Failure { object, error }: &Failure) -> Html {
-    let select = KeysAction::Select(Some(object.key.as_slice().into()));
-    let onclick = ui.on_each([ViewAction::Keys(select), ViewAction::Show(ViewKind::Keys)]);
-    html! {
-        <li>
-            <button class="link" lang="en" {onclick}>{ object.to_string() }</button>
-            { " " }
-            <code class="bad" lang="en">{ backup::error(ui.t, error) }</code>
-        </li>
     }
 }
 

@@ -4,7 +4,7 @@ use i18n::headline::{Headline, Tone};
 use i18n::{T, backup, msg, num, say};
 use protocol::backup::{Change, ChangeGroup, ChangeKind, Differences};
 use protocol::query::DifferencesQuery;
-use protocol::snapshot::{Chosen, ExportMarks};
+use protocol::snapshot::{Checksum, Chosen, ExportMarks};
 use yew::prelude::*;
 
 use super::export;
@@ -50,7 +50,7 @@ pub fn differences_view(Props { ui, state, comparison }: &Props) -> Html {
         _ => return html! { <p class="pad ink2" role="status">{ t.s(msg::SNAPSHOT_COMPARING) }</p> },
     };
     let Differences { summary, is_baseline_earlier, groups } = &*differences;
-    let own = state.file().map_or("", |file| &file.name);
+    let own = &state.name;
     let mut files = [own, other.as_ref().map_or(own, |file| &file.name)];
     files.rotate_left((*is_baseline_earlier).into());
     let [earlier, later] =
@@ -62,6 +62,9 @@ pub fn differences_view(Props { ui, state, comparison }: &Props) -> Html {
     let content = html! {
         <>
             <p class="backup-body ink2">{ rest }</p>
+            if let Some(other) = other.as_ref().filter(|other| other.info.checksum == Checksum::Mismatch) {
+                <p class="notice err" role="alert"><b>{ &other.name }</b>{ t.s(msg::SNAPSHOT_CHECKSUM) }</p>
+            }
             if summary.are_different_clusters {
                 <p class="notice warning" role="alert">{ t.s(msg::BACKUP_OTHER_CLUSTER) }</p>
             }

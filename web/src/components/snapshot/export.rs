@@ -4,13 +4,13 @@ use i18n::msg;
 use protocol::snapshot::Chosen;
 use yew::prelude::*;
 
-use crate::state::view::snapshot::{Snapshot, SnapshotAction, Work};
+use crate::state::view::snapshot::{Snapshot, SnapshotAction};
 use crate::ui::Ui;
 
 /// Renders a button that exports `objects`, of which there are `count`.
 pub fn button(ui: &Ui, state: &Snapshot, label: String, count: u64, objects: Chosen) -> Html {
     let (ui, as_stored) = (ui.clone(), state.exports_as_stored);
-    let is_disabled = count == 0 || matches!(state.work, Some(Work::Busy | Work::ReadingOther(..)));
+    let is_disabled = count == 0 || state.is_busy();
     // A disabled button would lose the focus while it works.
     let onclick = move |_| {
         if !is_disabled {

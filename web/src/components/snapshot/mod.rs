@@ -3,10 +3,12 @@
 mod bar;
 mod census;
 mod compare_form;
+mod decrypt_form;
 mod differences;
 mod export;
 mod guest;
 mod search;
+mod verdict;
 mod work;
 
 pub use bar::SnapshotBar;
@@ -14,3 +16,4 @@ pub use census::{CensusView, StoredVersions};
 pub use differences::DifferencesView;
 pub use guest::notice as guest_notice;
 pub use search::SearchResults;
+pub use verdict::verdict;

@@ -1,21 +1,21 @@
 //! The part of the bar that follows a request about many objects, and reports its outcome.
 
-use i18n::{Msg, T, backup, msg, num, say, size};
+use i18n::{Msg, T, backup, msg, num, say, size, verification};
+use protocol::ViewKind;
 use protocol::backup::{APPLY_COMMAND, ExportReport, Identity};
 use protocol::snapshot::{MAX_BYTES, Refusal};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::state::shell::quoted;
-use crate::state::view::snapshot::{OpenFile, Snapshot, SnapshotAction, Work};
+use crate::state::view::snapshot::{Snapshot, SnapshotAction, Work};
 use crate::ui::{Icon, Ui, icon};
 
 /// The number of unreadable values that are named.
 const MAX_FAILURES: usize = 20;
 
-/// `at` is the revision that a cluster would start at.
-pub fn panel(ui: &Ui, state: &Snapshot, file: &OpenFile, at: Option<i64>, work: &Work) -> Html {
-    let t = ui.t;
+pub fn panel(ui: &Ui, file: &Snapshot, work: &Work) -> Html {
+    let (t, at) = (ui.t, file.keys.at);
     let command = |text: String| html! { <p><code lang="en">{ text }</code></p> };
     let content = match work {
         Work::Busy => return html! { <p role="status">{ t.s(msg::SNAPSHOT_BUSY) }</p> },
@@ -38,7 +38,16 @@ pub fn panel(ui: &Ui, state: &Snapshot, file: &OpenFile, at: Option<i64>, work: 
                 <code lang="en">{ error }</code>
             </p>
         },
-        Work::Exported(name, report) => exported(t, name, report, state.exports_as_stored),
+        Work::Decrypted => match &file.verification {
+            None => html! { <p>{ t.s(msg::SNAPSHOT_DECRYPTING) }</p> },
+            Some(verification) => {
+                let (lead, left) = verification::decryption(t, verification);
+                // Overview lists what is left in its verdict.
+                let left = left.iter().filter(|_| file.view_kind != ViewKind::Overview);
+                html! { <p><b>{ lead }</b>for sentence in left { { " " }{ sentence } }</p> }
+            }
+        },
+        Work::Exported(name, report) => exported(t, name, report, file.exports_as_stored),
         Work::NotExported(Refusal::Failed(error)) | Work::NotCopied(Refusal::Failed(error)) => {
             html! { <p class="bad"><code lang="en">{ error }</code></p> }
         }

@@ -59,6 +59,7 @@ pub struct Props {
     pub path: Ptr<Path>,
     pub span: Option<SpanId>,
     /// Whether stored values come from a database file.
+    #[prop_or_default]
     pub read_only: bool,
 }
 
@@ -153,7 +154,7 @@ fn headline(props: &Props, outline: Option<&Outline>, highlight: &Highlight) -> 
     let line = match (props.subject, &props.value) {
         (Subject::Pasted, value) => headline::pasted(t, value.as_deref()),
         (Subject::Stored, Some(value)) => headline::bytes(t, source, value, None),
-        (Subject::Stored, None) if !cluster.is_loading() => {
+        (Subject::Stored, None) if props.read_only || !cluster.is_loading() => {
             let gone = |_| Headline::new(Tone::Warning, absent(t, source, props.revision), "");
             let doubt = source.and_then(|source| headline::doubt(t, source));
             doubt
@@ -201,6 +202,9 @@ fn menu(
             choose: Callback::from(move |()| state.set(!is_on)),
         }
     };
+    if props.read_only {
+        return Vec::new();
+    }
     let mut items = Vec::from(Subject::ALL.map(source));
     if props.subject == Subject::Request && props.span.is_none() {
         items.push(toggle(Tool::Chooser, "stages", msg::BYTES_STAGES, has_stages));

@@ -50,6 +50,7 @@ pub struct Props {
     /// The selected version.
     pub value: Option<Ptr<Value>>,
     /// Set if the keys come from a database file, which commands do not reach.
+    #[prop_or_default]
     pub file: Option<Snapshot>,
     pub table: bool,
     pub size: Size,

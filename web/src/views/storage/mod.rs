@@ -43,6 +43,7 @@ pub struct Props {
     pub cluster: Ptr<Cluster>,
     pub selection: StorageSelection,
     /// Whether the database is that of a file which the user opened, and not a member's.
+    #[prop_or_default]
     pub read_only: bool,
     /// Changes with each rewind and new cluster, after which earlier file sizes no longer apply.
     pub epoch: u32,

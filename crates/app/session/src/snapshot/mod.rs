@@ -3,15 +3,15 @@
 //! A request is a future. When it needs bytes of the file, it leaves their range in the [`Mailbox`] and waits. The
 //! worker reads them, and the future is polled again.
 
+mod check;
 mod keys;
 mod objects;
 
-use backup::Backup;
+use backup::{Backup, OpenError};
 use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::{LocalBoxFuture, poll_fn};
-use inspect::snapshot::Decrypter;
-use protocol::backup::Census;
+use inspect::snapshot::{self, Decrypter};
 use protocol::query::{AnyQuery, Query};
 use protocol::snapshot::{FileResponse, Reply, Request};
 use std::cell::Cell;
@@ -54,15 +54,19 @@ impl SnapshotSession {
     /// Starts to read a file of `size` bytes, in place of any other.
     pub fn open(&mut self, size: u64) -> Result<FileResponse, String> {
         *self = SnapshotSession::default();
-        let opening = self.read(0, size);
+        let (opening, mailbox) = (self.read(0, size), self.mailbox.clone());
         self.start(async move {
             let backup = match opening.await {
-                Ok(backup) => backup,
-                Err(error) => return (None, Err(error)),
+                Ok(backup) => Rc::new(backup),
+                Err(error @ (OpenError::Read(_) | OpenError::Invalid(snapshot::OpenError::Other(_)))) => {
+                    return (None, Err(error.to_string()));
+                }
+                Err(error) => return (None, Ok(FileResponse::Done(Reply::Damaged(error.to_string())))),
             };
             let reply = Reply::Opened(backup.snapshot.info.clone());
-            let (decrypter, config) = Default::default();
-            let file = OpenFile { backup, other: None, decrypter, config, census: None, compared: None };
+            let (other, decrypter, config, compared) = Default::default();
+            let check = check::Check::new(&backup, &decrypter, &mailbox);
+            let file = OpenFile { backup, other, decrypter, config, check, compared };
             (Some(Box::new(file)), Ok(FileResponse::Done(reply)))
         })
     }
@@ -72,7 +76,7 @@ impl SnapshotSession {
         let (mut file, opening) = (self.file.take().ok_or("no file is open")?, self.read(1, size));
         (file.other, file.compared) = (None, None);
         self.start(async move {
-            let other = opening.await;
+            let other = opening.await.map_err(|e| e.to_string());
             let reply = other.map(|other| Reply::OpenedOther(file.other.insert(other).snapshot.info.clone()));
             (Some(file), reply.map(FileResponse::Done))
         })
@@ -93,17 +97,16 @@ impl SnapshotSession {
     /// Takes the bytes that the last step wanted.
     ///
     /// # Errors
-    /// If the file that is being opened is not a valid etcd database.
+    /// If the file that is being opened has another format, or the second file is invalid.
     pub fn supply(&mut self, data: Bytes) -> Result<FileResponse, String> {
         let task = self.task.take().ok_or("no bytes are wanted")?;
         self.mailbox.supplied.set(Some(data));
         self.poll(task)
     }
 
-    fn read(&self, number: u8, size: u64) -> impl Future<Output = Result<Backup, String>> + use<> {
+    fn read(&self, number: u8, size: u64) -> impl Future<Output = Result<Backup, OpenError>> + use<> {
         let (mailbox, source) = (self.mailbox.clone(), Box::new(WorkerFile(number, self.mailbox.clone())));
         Backup::open(source, size, move |percent| mailbox.percent.set(percent))
-            .map(|r| r.map_err(|e| e.to_string()))
     }
 
     fn start(
@@ -125,14 +128,14 @@ impl SnapshotSession {
 }
 
 struct OpenFile {
-    backup: Backup,
+    backup: Rc<Backup>,
     /// The file that it is compared with.
     other: Option<Backup>,
-    decrypter: Decrypter,
+    decrypter: Rc<Decrypter>,
     /// The text that `decrypter` was made from, unless it has no keys.
     config: Option<String>,
     /// The results that take a pass over the whole file, for the present `decrypter`.
-    census: Option<Census>,
+    check: check::Check,
     compared: Option<objects::Compared>,
 }
 
@@ -141,7 +144,7 @@ impl OpenFile {
         FileResponse::Done(match request {
             Request::Query { id, query } => {
                 let result = match &query {
-                    AnyQuery::Census(q) => q.found(self.census().await),
+                    AnyQuery::Census(q) => q.found(self.check.finish().await.clone()),
                     AnyQuery::Differences(q) => match self.differences(q).await {
                         Ok(compared) => q.found(compared.differences.clone()),
                         Err(error) => protocol::QueryResult::not_found(error),
@@ -151,12 +154,14 @@ impl OpenFile {
                 };
                 Reply::Query { id, result }
             }
-            Request::Configure(text) => {
-                (self.decrypter, self.config, self.census, self.compared) = Default::default();
-                Reply::Configure(Decrypter::new(&text).map(|decrypter| {
-                    (self.decrypter, self.config) =
-                        (decrypter, Some(text).filter(|text| !text.trim().is_empty()));
-                }))
+            Request::Configure(text) => Reply::Configure(Decrypter::new(&text).map(|decrypter| {
+                (self.decrypter, self.compared) = (decrypter.into(), None);
+                self.check = check::Check::new(&self.backup, &self.decrypter, &self.check.mailbox);
+                self.config = Some(text).filter(|text| !text.trim().is_empty());
+                self.config.is_some()
+            })),
+            Request::Verify => {
+                Reply::Verify(self.check.advance().await.map(|census| backup::verify(&self.backup, census)))
             }
             Request::Export { key, revision } => Reply::Export(self.export(&key, revision).await),
             Request::ExportObjects { objects, as_stored } => {

@@ -5,7 +5,7 @@ use super::OpenFile;
 use backup::{CopyOptions, Entry, Form, Manifest, Objects, Secrets, Selection, State};
 use explain::views::keys::contains;
 use protocol::backup::{
-    APPLY_COMMAND, Baseline, Census, Change, ChangeGroup, ChangeKind, DeletedKey, DeletedKeys, Differences,
+    APPLY_COMMAND, Baseline, Change, ChangeGroup, ChangeKind, DeletedKey, DeletedKeys, Differences,
     ExportReport, Identity,
 };
 use protocol::query::storage::MAX_LISTED;
@@ -54,13 +54,6 @@ impl Compared {
 }
 
 impl OpenFile {
-    pub(super) async fn census(&mut self) -> Census {
-        if self.census.is_none() {
-            self.census = Some(backup::census(&self.backup, &self.decrypter).await);
-        }
-        self.census.clone().unwrap_or_default()
-    }
-
     /// Returns the earlier and the later state, and whether the baseline is the earlier.
     fn states(&self, baseline: Baseline) -> Result<([State<'_>; 2], bool), String> {
         let base = match baseline {

@@ -9,6 +9,7 @@ use protocol::query::{
     PageQuery, Query, Source, Value, ValueQuery,
 };
 use protocol::snapshot::{Checksum, Chosen, ExportMarks, FileResponse, Reply, Request};
+use protocol::verification::{Verdict, Verification};
 use session::{Session, SnapshotSession};
 use std::io::Read;
 
@@ -67,12 +68,21 @@ impl Worker {
 
     fn query<Q: Query>(&mut self, query: Q) -> Q::Result {
         let query = query.into();
-        assert!(protocol::snapshot::supports(&query), "the page would send {query:?} to the cluster");
         let Reply::Query { result, .. } = self.request(Request::Query { id: SubscriptionId(1), query })
         else {
             panic!()
         };
         result.decode::<Q>().expect("the subject exists")
+    }
+
+    /// Checks the file, and calls `between` after each part but the last.
+    fn verify(&mut self, mut between: impl FnMut(&mut Worker)) -> Verification {
+        loop {
+            match self.request(Request::Verify) {
+                Reply::Verify(Some(verification)) => return verification,
+                _ => between(self),
+            }
+        }
     }
 
     fn value(&mut self, key: &[u8]) -> Value {
@@ -118,7 +128,7 @@ fn lists_keys_histories_and_pages() {
 fn decrypts_only_with_the_right_configuration() {
     let (mut worker, _) = Worker::open(recording()).unwrap();
     let mut error_with = |config: &str| {
-        let valid = worker.request(Request::Configure(config.to_owned())) == Reply::Configure(Ok(()));
+        let valid = worker.request(Request::Configure(config.to_owned())) == Reply::Configure(Ok(true));
         let value = worker.value(b"/registry/secrets/shop/encrypted");
         (valid, value.error)
     };
@@ -127,7 +137,42 @@ fn decrypts_only_with_the_right_configuration() {
         error_with(&CONFIG.replace("MDEy", "AAAA")),
         (true, Some("cipher: message authentication failed".into()))
     );
-    assert!(matches!(error_with("kind: Pod"), (false, Some(error)) if error.contains("takes the cluster's")));
+    assert_eq!(error_with(CONFIG), (true, None));
+    assert_eq!(error_with("kind: Pod"), (false, None), "an invalid configuration leaves the keys");
+    assert!(matches!(error_with(""), (false, Some(error)) if error.contains("takes the cluster's")));
+}
+
+#[test]
+fn the_verdict_follows_the_keys() {
+    for (name, with_keys) in [("monday", Verdict::Good), ("tuesday", Verdict::Damaged)] {
+        let (mut worker, _) = Worker::open(named(name)).unwrap();
+        for (config, verdict) in [(TWO_KEYS, with_keys), ("", Verdict::NotFullyChecked)] {
+            worker.request(Request::Configure(config.into()));
+            assert_eq!(worker.verify(|_| {}).verdict(), verdict, "{name}");
+        }
+    }
+}
+
+#[test]
+fn other_requests_are_served_between_the_parts_of_a_check() {
+    let [mut whole, mut interrupted] = [(); 2].map(|()| Worker::open(named("tuesday")).unwrap().0);
+    let (key, mut pauses) = (b"/registry/configmaps/keep/app", 0);
+    let (census, value) = (whole.query(CensusQuery {}), whole.value(key));
+    let verification = interrupted.verify(|worker| {
+        assert_eq!(worker.value(key), value);
+        pauses += 1;
+    });
+    assert!(pauses > 0);
+    assert_eq!((verification, interrupted.query(CensusQuery {})), (whole.verify(|_| panic!()), census));
+}
+
+#[test]
+fn only_damage_is_a_verdict_on_a_file_that_cannot_be_opened() {
+    for file in [recording()[..50_000].to_vec(), b"not a database".to_vec()] {
+        assert!(matches!(Worker::open(file), Ok((_, Reply::Damaged(_)))));
+    }
+    let sqlite = [&b"SQLite format 3\0"[..], &[0; 8192]].concat();
+    assert!(Worker::open(sqlite).is_err_and(|error| error.contains("SQLite")));
 }
 
 #[test]
@@ -160,9 +205,9 @@ fn damage_ends_in_a_summary_or_names_a_page() {
         for _ in 0..=random(4) {
             file[random(original.len() / 4096) * 4096 + random(within)] = random(256) as u8;
         }
-        match Worker::open(file) {
-            Ok((mut worker, _)) => drop(worker.value(BIG)),
-            Err(error) => assert!(error.contains("page "), "{error}"),
+        match Worker::open(file).unwrap() {
+            (_, Reply::Damaged(error)) => assert!(error.contains("page "), "{error}"),
+            (mut worker, _) => drop(worker.value(BIG)),
         }
     }
 }

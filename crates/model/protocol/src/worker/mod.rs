@@ -391,7 +391,11 @@ pub enum SnapshotMessage {
     Reply {
         bytes: ByteBuf,
     },
-    /// The file is invalid or cannot be read, and has been closed.
+    /// The file is a damaged archive.
+    Damaged {
+        error: String,
+    },
+    /// The file cannot be used, although it need not be damaged.
     Failed {
         error: String,
     },

@@ -26,8 +26,6 @@ pub enum Topic {
     AssignmentUnsaved,
     /// An assignment has more exercises than can be graded.
     TooManyExercises,
-    /// A value of the database file cannot be exported.
-    ExportFailed,
     /// The browser could not draw the view into a file.
     PictureFailed,
     /// An example of the start screen was abandoned.
@@ -89,7 +87,6 @@ impl Topic {
             Topic::InvalidExercise => msg::NOTICE_INVALID_EXERCISE,
             Topic::AssignmentUnsaved => msg::NOTICE_ASSIGNMENT_UNSAVED,
             Topic::TooManyExercises => msg::NOTICE_TOO_MANY_EXERCISES,
-            Topic::ExportFailed => msg::SNAPSHOT_EXPORT_FAILED,
             Topic::PictureFailed => msg::NOTICE_PICTURE_FAILED,
             Topic::ExampleFailed => msg::NOTICE_EXAMPLE_FAILED,
             Topic::ScenarioFailed => msg::NOTICE_SCENARIO_FAILED,

@@ -88,7 +88,6 @@ impl Named {
     pub fn of(session: &Session, view: &View, changes: Option<&Changes>) -> Option<Named> {
         let kind = view.view_kind;
         let follows = match kind {
-            _ if view.shown_file().is_some() => false,
             ViewKind::Overview => {
                 !is_start_screen(session, view) && view.cluster.picture.tab == OverviewTab::Phases
             }

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use protocol::Input;
 use protocol::query::File;
 use protocol::teach::{Job, exercises};
 use protocol::worker::Request;
+use protocol::{Input, snapshot};
 
 use super::{Effect, JobPurpose, Page};
 use crate::components::documents::DocumentAction;
@@ -17,7 +17,6 @@ use crate::learn::course::documents;
 use crate::ptr::Ptr;
 use crate::query::QueryState;
 use crate::view::ViewAction;
-use crate::view::snapshot::SnapshotAction;
 use crate::views::bytes::{BytesAction, DecoderAction};
 
 /// Something to do with a file.
@@ -169,15 +168,9 @@ impl Page {
             UploadTarget::Editor => {
                 self.prompt(Some(Prompt::Import { name: upload.name.clone(), text: text()?.into() }))
             }
-            UploadTarget::Snapshot => {
-                // A panel or the teacher's tools would cover the viewer.
-                self.change_view(ViewAction::Teach(None));
-                self.effects.push(Effect::OpenSnapshot(upload.file.clone(), false));
-            }
+            UploadTarget::Snapshot => self.effects.push(Effect::OpenSnapshot(upload.file.clone(), false)),
             UploadTarget::OtherSnapshot => self.effects.push(Effect::OpenSnapshot(upload.file.clone(), true)),
-            UploadTarget::SnapshotConfig => {
-                self.change_view(ViewAction::Snapshot(SnapshotAction::Config(text()?.into())))
-            }
+            UploadTarget::SnapshotConfig => self.request_of_snapshot(snapshot::Request::Configure(text()?)),
             UploadTarget::DecoderValue => {
                 self.change_view(decoder(DecoderAction::Data(upload.bytes[..].into())))
             }

@@ -152,7 +152,7 @@ impl Page {
     /// Lets Keys and Bytes open on the followed write. A chosen one replaces the selected key, in Encryption too.
     fn show_written_key(&mut self) {
         let (session, (_, written)) = (self.session.clone(), write(&self.session));
-        let is_chosen = session.following.is_chosen && self.view.cluster.snapshot.file().is_none();
+        let is_chosen = session.following.is_chosen;
         let compared = written.as_ref().filter(|_| is_chosen).map(|written| written.key.as_slice().into());
         if mem::replace(&mut self.handled.compares_chosen, compared.is_some()) || compared.is_some() {
             self.change_view(ViewAction::Encryption(EncryptionAction::Compare(0, compared)));

@@ -44,6 +44,7 @@ impl Page {
             self.change_view(ViewAction::Editor(DocumentAction::EnterLink));
         }
         if session.kind == ClusterKind::Backup {
+            self.change_view(ViewAction::Teach(None));
             self.change_view(ViewAction::Show(ViewKind::Keys));
             self.change_view(ViewAction::Frame(FrameAction::Show(Tab::Terminal(self.view.frame.terminal))));
         }

@@ -131,7 +131,10 @@ pub enum EffectResult {
 impl Page {
     pub(super) fn handle(&mut self, message: Message) {
         match message {
-            Message::View(action) => self.change_view(action),
+            Message::View(action) => self.view = self.view.clone().reduce_on_screen(action),
+            Message::Highlight(action) if self.view.cluster.snapshot.is_some() => {
+                self.snapshot_highlight = self.snapshot_highlight.clone().reduce(action)
+            }
             Message::Highlight(action) => self.highlight = self.highlight.clone().reduce(action),
             Message::Session(action) => self.change_session(action),
             Message::Results(action) => self.change_results(action),

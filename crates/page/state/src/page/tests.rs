@@ -3,6 +3,7 @@
 mod command;
 mod replacing;
 mod scenarios;
+mod snapshot;
 
 use protocol::lesson::{Evidence, Lesson};
 use protocol::query::{Now, NowQuery, Query, RaftRole, ShownCommand};

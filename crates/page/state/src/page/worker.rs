@@ -1,15 +1,10 @@
-//! Applies the messages of the cluster's worker, and of the open database file's.
+//! Applies the messages of the cluster's worker.
 
 use protocol::Event;
-use protocol::snapshot::{self, Reply};
-use protocol::worker::{Cause, Message, NoticeKind, Response, SnapshotMessage};
+use protocol::worker::{Cause, Message, NoticeKind, Response};
 
-use super::{Before, Effect, LessonUse, LinkTarget, Page, TerminalEffect};
-use crate::components::notice::Topic;
-use crate::query::QueryOrigin;
+use super::{Effect, LessonUse, LinkTarget, Page, TerminalEffect};
 use crate::session::{self, SessionAction};
-use crate::view::ViewAction;
-use crate::view::snapshot::{FileStatus, SnapshotAction, Work};
 
 impl Page {
     pub(super) fn receive(&mut self, message: Message) {
@@ -80,56 +75,5 @@ impl Page {
             }
         }
         Ok(())
-    }
-
-    /// Sends a request to the worker of the open file. One about many objects takes a while.
-    pub(super) fn request_of_snapshot(&mut self, request: snapshot::Request) {
-        if matches!(request, snapshot::Request::ExportObjects { .. } | snapshot::Request::Copy { .. }) {
-            self.change_view(ViewAction::Snapshot(SnapshotAction::Work(Some(Work::Busy))));
-        }
-        self.effects.push(Effect::Snapshot(Some(request)));
-    }
-
-    pub(super) fn receive_from_snapshot(&mut self, message: SnapshotMessage) {
-        let work = |work| SnapshotAction::Work(Some(work));
-        let action = match message {
-            SnapshotMessage::Opening { name } => SnapshotAction::Opening(name),
-            SnapshotMessage::OpeningOther { name } => work(Work::ReadingOther(name, 0)),
-            SnapshotMessage::OtherFailed { error } => SnapshotAction::OtherFailed(error),
-            SnapshotMessage::Copied => SnapshotAction::Work(None),
-            SnapshotMessage::Progress { percent } => SnapshotAction::Progress(percent),
-            SnapshotMessage::Failed { error } => SnapshotAction::Failed(error),
-            SnapshotMessage::Reply { bytes } => match protocol::decode(&bytes) {
-                Ok(Reply::Opened(info)) => SnapshotAction::Opened(info),
-                Ok(Reply::OpenedOther(info)) => SnapshotAction::OpenedOther(info),
-                Ok(Reply::NotCopied(refusal)) => work(Work::NotCopied(refusal)),
-                Ok(Reply::ExportObjects(Err(refusal))) => work(Work::NotExported(refusal)),
-                Ok(Reply::ExportObjects(Ok((name, yaml, report)))) => {
-                    if report.written > 0 {
-                        self.effects.push(Effect::Download(name.clone(), yaml.into()));
-                    }
-                    work(Work::Exported(name, report.into()))
-                }
-                Ok(Reply::Configure(result)) => SnapshotAction::ConfigError(result.err()),
-                Ok(Reply::Query { id, result }) => {
-                    return self.effects.push(Effect::Deliver(QueryOrigin::File, id, result));
-                }
-                Ok(Reply::Export(Ok((name, yaml)))) => {
-                    return self.effects.push(Effect::Download(name, yaml.into()));
-                }
-                Ok(Reply::Export(Err(text))) => return self.notify(Topic::ExportFailed, text),
-                Err(error) => SnapshotAction::Failed(error),
-            },
-        };
-        self.change_view(ViewAction::Snapshot(action));
-    }
-
-    /// Terminates the worker of a file that has been closed.
-    pub(super) fn close_snapshot(&mut self, before: &Before) {
-        if self.view.cluster.snapshot.status == FileStatus::Closed
-            && before.view.cluster.snapshot.status != FileStatus::Closed
-        {
-            self.effects.push(Effect::Snapshot(None));
-        }
     }
 }

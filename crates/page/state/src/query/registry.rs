@@ -5,7 +5,6 @@
 
 use std::collections::BTreeMap;
 use std::mem;
-use std::rc::Rc;
 
 use protocol::query::{AnyQuery, Query, QueryResult, Source, ValueQuery};
 use protocol::{SubscriptionId, ViewCommand, snapshot};
@@ -39,9 +38,8 @@ pub struct QueryContext {
     has_cluster: bool,
     cluster_number: u32,
     epoch: u32,
-    /// The EncryptionConfiguration of the open file, if a file is open.
-    file_config: Option<Rc<str>>,
-    shows_file: bool,
+    /// How often the keys of the open file have changed, if a file is open.
+    file_keys: Option<u32>,
 }
 
 impl QueryContext {
@@ -51,8 +49,12 @@ impl QueryContext {
             has_cluster: session.has_cluster(),
             cluster_number: session.cluster_number,
             epoch: session.timeline.epoch,
-            file_config: view.cluster.snapshot.file().map(|_| view.cluster.snapshot.config.clone()),
-            shows_file: view.shown_file().is_some(),
+            file_keys: view
+                .cluster
+                .snapshot
+                .as_ref()
+                .filter(|file| file.info().is_some())
+                .map(|file| file.configurations),
         }
     }
 }
@@ -84,8 +86,6 @@ pub struct Registry {
     last_id: u32,
     observers: BTreeMap<ObserverId, Observer>,
     subscriptions: BTreeMap<SubscriptionId, Subscription>,
-    /// The messages that precede the next queries.
-    outbox: Vec<Outgoing>,
     /// The query that the file is evaluating. The others wait, so that scrolling does not pile them up.
     file_query: Option<SubscriptionId>,
 }
@@ -120,8 +120,13 @@ impl Registry {
     }
 
     /// Sets an observer's query, and returns what it shows.
-    pub fn observe<Q: Query>(&mut self, id: ObserverId, query: Option<Q>) -> QueryState<Ptr<Q::Result>> {
-        let subscription = query.map(|query| self.subscription(query.into(), Erased::decode::<Q>));
+    pub fn observe<Q: Query>(
+        &mut self,
+        id: ObserverId,
+        origin: QueryOrigin,
+        query: Option<Q>,
+    ) -> QueryState<Ptr<Q::Result>> {
+        let subscription = query.map(|query| self.subscription(origin, query.into(), Erased::decode::<Q>));
         self.attach(id, subscription).downcast()
     }
 
@@ -140,9 +145,12 @@ impl Registry {
     }
 
     /// Returns the subscription for a query, and creates it if there is none.
-    fn subscription(&mut self, query: AnyQuery, decode: fn(QueryResult) -> Erased) -> SubscriptionId {
-        let of_file = self.context.shows_file && snapshot::supports(&query);
-        let origin = if of_file { QueryOrigin::File } else { QueryOrigin::Cluster };
+    fn subscription(
+        &mut self,
+        origin: QueryOrigin,
+        query: AnyQuery,
+        decode: fn(QueryResult) -> Erased,
+    ) -> SubscriptionId {
         if let Some((id, _)) = self.subscriptions.iter().find(|(_, s)| s.origin == origin && s.query == query)
         {
             return *id;
@@ -156,14 +164,8 @@ impl Registry {
     /// Updates the context. It must be current before an observer names its query.
     pub fn set_context(&mut self, new: QueryContext) {
         let old = mem::replace(&mut self.context, new.clone());
-        let (replaced, configured) = (new.epoch != old.epoch, new.file_config != old.file_config);
-        match &new.file_config {
-            Some(text) if configured => {
-                self.outbox.push(Outgoing::File(snapshot::Request::Configure(text.to_string())))
-            }
-            Some(_) => {}
-            None => self.file_query = None,
-        }
+        let (replaced, configured) = (new.epoch != old.epoch, new.file_keys != old.file_keys);
+        self.file_query.take_if(|_| new.file_keys.is_none());
         for subscription in self.subscriptions.values_mut() {
             subscription.sent &=
                 !if subscription.origin == QueryOrigin::File { configured } else { replaced };
@@ -171,7 +173,7 @@ impl Registry {
                 (subscription.result, subscription.sent) = (QueryState::Loading, false);
             }
         }
-        if new.cluster_number != old.cluster_number || new.shows_file != old.shows_file {
+        if new.cluster_number != old.cluster_number {
             for observer in self.observers.values_mut() {
                 observer.shown = QueryState::Loading;
                 (observer.notify)(&observer.shown);
@@ -194,7 +196,7 @@ impl Registry {
 
     /// Returns the messages that bring the engine and the file up to date, in the order in which they must be sent.
     pub fn flush(&mut self) -> Vec<Outgoing> {
-        let mut messages = mem::take(&mut self.outbox);
+        let mut messages = Vec::new();
         self.subscriptions.retain(|&id, subscription| {
             let observed = self.observers.values().any(|observer| observer.subscription == Some(id));
             if !observed && subscription.origin == QueryOrigin::Cluster {

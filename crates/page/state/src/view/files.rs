@@ -9,7 +9,6 @@ use crate::components::documents::Doc;
 use crate::components::files::FilesAction;
 use crate::components::files::rules::{HOME, Taken, abbreviate, file_name, parent};
 use crate::components::files::upload::UploadTarget;
-use crate::view::snapshot::FileStatus;
 use crate::view::{Panel, View};
 use crate::views::bytes::Subject;
 
@@ -59,11 +58,8 @@ impl View {
     }
 
     /// Returns the target of the main area, if the view has one. It covers the whole view, so that a file which
-    /// narrowly misses the decoder or the Decrypt box is not saved.
+    /// narrowly misses the decoder is not saved.
     pub fn drop_target(&self) -> Option<UploadTarget> {
-        if self.shown_file().is_some() || matches!(self.cluster.snapshot.status, FileStatus::Reading { .. }) {
-            return Some(UploadTarget::SnapshotConfig);
-        }
         match self.view_kind {
             ViewKind::Storage => Some(UploadTarget::Snapshot),
             ViewKind::Bytes if self.bytes.subject == Subject::Pasted => Some(UploadTarget::DecoderValue),
@@ -133,7 +129,5 @@ mod tests {
         assert_eq!(view.drop_target(), Some(UploadTarget::DecoderValue));
         view.view_kind = ViewKind::Storage;
         assert_eq!(view.drop_target(), Some(UploadTarget::Snapshot));
-        view.cluster.snapshot.status = FileStatus::Reading { name: "backup.db".into(), percent: 0 };
-        assert_eq!(view.drop_target(), Some(UploadTarget::SnapshotConfig));
     }
 }

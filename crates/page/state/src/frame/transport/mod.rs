@@ -56,7 +56,6 @@ pub fn has_steps(session: &Session, view: &View) -> bool {
     };
     let in_request = session.trace().is_some() && (!steps.finished || has_moved);
     matches!(view.view_kind, ViewKind::Overview | ViewKind::Changes | ViewKind::Raft)
-        && view.shown_file().is_none()
         && !start_screen_has_primary(session, view)
         || !session.in_real_time() && (in_request || session.pending_command().is_some())
         || is_midway

@@ -20,7 +20,10 @@ fn observing() -> (Registry, ObserverId) {
 
 /// Observes a search, and returns the number of keys shown.
 fn search(registry: &mut Registry, observer: ObserverId, text: &str) -> Option<u32> {
-    registry.observe(observer, Some(query::key_suggestions(text, None))).found().map(|keys| keys.total)
+    registry
+        .observe(observer, QueryOrigin::Cluster, Some(query::key_suggestions(text, None)))
+        .found()
+        .map(|keys| keys.total)
 }
 
 fn respond(registry: &mut Registry, origin: QueryOrigin, id: u32, total: u32) {
@@ -66,10 +69,13 @@ fn a_result_is_never_shown_for_another_value() {
     let mut registry = Registry::default();
     let observer = registry.add_observer::<Value>(|_| {});
     let value = |key: &str| Some(query::value(Source::Stored { key: key.into(), revision: None }, EXCERPT));
-    registry.observe(observer, value("/a"));
+    registry.observe(observer, QueryOrigin::Cluster, value("/a"));
     registry.receive(QueryOrigin::Cluster, SubscriptionId(2), QueryResult::not_found("compacted"));
-    assert_eq!(registry.observe(observer, value("/a")), QueryState::NotFound("compacted".into()));
-    assert_eq!(registry.observe(observer, value("/b")), QueryState::Loading);
+    assert_eq!(
+        registry.observe(observer, QueryOrigin::Cluster, value("/a")),
+        QueryState::NotFound("compacted".into())
+    );
+    assert_eq!(registry.observe(observer, QueryOrigin::Cluster, value("/b")), QueryState::Loading);
 }
 
 #[test]
@@ -92,20 +98,23 @@ fn a_new_cluster_clears_the_results_and_is_queried_once_it_is_reopened() {
 #[test]
 fn the_file_and_the_cluster_never_show_each_others_data() {
     let (mut registry, observer) = observing();
-    let file =
-        |config: &str| QueryContext { file_config: Some(config.into()), shows_file: true, ..running() };
-    registry.set_context(file("x"));
-    assert_eq!(search(&mut registry, observer, "a"), None);
-    assert_eq!(sent(&mut registry), ["Configure(\"x\")", "unsubscribe 2", "file 3"]);
+    let file = |keys| QueryContext { file_keys: Some(keys), ..running() };
+    let in_file = |registry: &mut Registry, text| {
+        let query = Some(query::key_suggestions(text, None));
+        registry.observe(observer, QueryOrigin::File, query).found().map(|keys| keys.total)
+    };
+    registry.set_context(file(0));
+    assert_eq!(in_file(&mut registry, "a"), None);
+    assert_eq!(sent(&mut registry), ["unsubscribe 2", "file 3"]);
     respond(&mut registry, QueryOrigin::Cluster, 2, 8);
-    assert_eq!(search(&mut registry, observer, "ab"), None);
+    assert_eq!(in_file(&mut registry, "ab"), None);
     assert!(sent(&mut registry).is_empty(), "the file evaluates one query at a time");
     respond(&mut registry, QueryOrigin::File, 3, 2);
     assert_eq!(sent(&mut registry), ["file 4"]);
     respond(&mut registry, QueryOrigin::File, 4, 1);
-    registry.set_context(file("y"));
-    assert_eq!(search(&mut registry, observer, "ab"), Some(1));
-    assert_eq!(sent(&mut registry), ["Configure(\"y\")", "file 4"]);
+    registry.set_context(file(1));
+    assert_eq!(in_file(&mut registry, "ab"), Some(1));
+    assert_eq!(sent(&mut registry), ["file 4"]);
     registry.set_context(running());
     assert_eq!(search(&mut registry, observer, "ab"), None);
 }
