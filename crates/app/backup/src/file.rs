@@ -39,6 +39,13 @@ pub enum OpenError {
     Invalid(#[from] snapshot::OpenError),
 }
 
+impl OpenError {
+    /// Reports whether this is a verdict on the file: it is truncated, has a damaged page, or is unrecognizable.
+    pub fn is_damage(&self) -> bool {
+        matches!(self, OpenError::Invalid(snapshot::OpenError::NotBolt | snapshot::OpenError::Page(_)))
+    }
+}
+
 /// A snapshot or a member's database file. It is only read.
 pub struct Backup {
     /// The index of its rows.

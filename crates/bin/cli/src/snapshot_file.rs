@@ -5,7 +5,7 @@ use crate::progress;
 use crate::source::{self, Source};
 use backup::{Backup, OpenError, State};
 use futures::FutureExt;
-use inspect::snapshot::{self, Decrypter, LookupError, Salvage};
+use inspect::snapshot::{Decrypter, LookupError, Salvage};
 use protocol::snapshot::Checksum;
 use std::ops::RangeInclusive;
 
@@ -208,9 +208,7 @@ fn source(path: &str, open: fn(&str) -> Result<Source, source::Error>) -> Result
 fn failure(name: &str, size: u64, error: OpenError) -> Failure {
     match error {
         OpenError::Read(_) => Failure::Input(format!("{name}: {error}")),
-        OpenError::Invalid(snapshot::OpenError::Other(_) | snapshot::OpenError::NotEtcd(..)) => {
-            Failure::OtherFormat(format!("{name}: {error}"))
-        }
+        _ if !error.is_damage() => Failure::OtherFormat(format!("{name}: {error}")),
         OpenError::Invalid(_) => {
             Failure::Unreadable { name: name.into(), error: error.to_string(), has_pages: size > MIN_SIZE }
         }

@@ -11,7 +11,7 @@ use backup::{Backup, OpenError};
 use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::{LocalBoxFuture, poll_fn};
-use inspect::snapshot::{self, Decrypter};
+use inspect::snapshot::Decrypter;
 use protocol::query::{AnyQuery, Query};
 use protocol::snapshot::{FileResponse, Reply, Request};
 use std::cell::Cell;
@@ -58,7 +58,7 @@ impl SnapshotSession {
         self.start(async move {
             let backup = match opening.await {
                 Ok(backup) => Rc::new(backup),
-                Err(error @ (OpenError::Read(_) | OpenError::Invalid(snapshot::OpenError::Other(_)))) => {
+                Err(error) if !error.is_damage() => {
                     return (None, Err(error.to_string()));
                 }
                 Err(error) => return (None, Ok(FileResponse::Done(Reply::Damaged(error.to_string())))),
