@@ -37,6 +37,7 @@ pub fn note(note: Note) -> Msg {
         Note::HiddenVariables => msg::BACKUP_NOTE_VARIABLES,
         Note::NeedsCreate => msg::BACKUP_NOTE_CREATE,
         Note::VersionChanged => msg::BACKUP_NOTE_CONVERTED,
+        Note::BetaSettings => msg::BACKUP_NOTE_BETA,
         Note::Token => msg::BACKUP_NOTE_TOKEN,
         Note::Definition => msg::BACKUP_NOTE_DEFINITION,
         Note::VersionNotServed => msg::BACKUP_NOTE_VERSION,

@@ -52,12 +52,10 @@ pub fn unchecked(t: T, unchecked: &Unchecked) -> String {
 
 /// Says how many values a configuration has decrypted, and then which still cannot be read.
 pub fn decryption(t: T, verification: &Verification) -> (String, Vec<String>) {
-    let failed =
-        verification.damage.iter().filter(|d| matches!(d, Damage::Values(_)));
-    let encrypted = verification
-        .unchecked
-        .iter()
-        .filter(|u| matches!(u, Unchecked::MissingKey { .. } | Unchecked::WrongKey { .. } | Unchecked::Kms(_)));
+    let failed = verification.damage.iter().filter(|d| matches!(d, Damage::Values(_)));
+    let encrypted = verification.unchecked.iter().filter(|u| {
+        matches!(u, Unchecked::MissingKey { .. } | Unchecked::WrongKey { .. } | Unchecked::Kms(_))
+    });
     let lead = match verification.passed.as_ref().map_or(0, |passed| passed.decrypted) {
         0 => t.s(msg::SNAPSHOT_DECRYPTED_NOTHING).into(),
         count => say!(t, msg::VERIFY_DECRYPTED, n = num(count)),

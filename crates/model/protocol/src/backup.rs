@@ -212,6 +212,8 @@ pub enum Note {
     HiddenVariables,
     /// A server-side apply would reject or change it, so it must be created instead.
     NeedsCreate,
+    /// It has a setting that only the removed v1beta1 API accepted, so it must be edited.
+    BetaSettings,
     /// A ServiceAccount's token was removed from its Secret.
     Token,
     /// It is a custom resource whose definition is exported too, and must be applied before it.

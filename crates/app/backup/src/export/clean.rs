@@ -37,6 +37,9 @@ pub(super) fn clean(resource: &str, object: &mut Json, keeps_status: bool) -> (V
         "jobs" => cleaner.job(),
         "secrets" => cleaner.secret(),
         "pods" => cleaner.pod(),
+        "customresourcedefinitions" | "mutatingwebhookconfigurations" | "validatingwebhookconfigurations" => {
+            cleaner.notes.extend(has_beta_settings(cleaner.object).then_some(Note::BetaSettings));
+        }
         "persistentvolumeclaims" => cleaner.notes.push(Note::VolumeData),
         "persistentvolumes" => {
             // With only the claim's name left, the volume binds to the claim's successor.
@@ -62,6 +65,21 @@ pub(super) fn clean(resource: &str, object: &mut Json, keeps_status: bool) -> (V
         metadata.retain(|_, value| value.as_obj().is_none_or(|map| !map.is_empty()));
     }
     (cleaner.removed, cleaner.notes)
+}
+
+/// Reports whether a CustomResourceDefinition or a webhook configuration has a setting that only v1beta1 accepted.
+/// These were its defaults, and an object keeps them through every upgrade.
+fn has_beta_settings(object: &Json) -> bool {
+    let items = |parent: &Json, field| {
+        parent.get(field).and_then(Json::as_arr).map(|all| all.to_vec()).unwrap_or_default()
+    };
+    let spec = object.get("spec").unwrap_or(&Json::Null);
+    let has_side_effects = |webhook: &Json| {
+        matches!(webhook.get("sideEffects").and_then(Json::as_str), Some("Unknown" | "Some"))
+    };
+    spec.get("preserveUnknownFields") == Some(&Json::Bool(true))
+        || items(spec, "versions").iter().any(|version| version.get("schema").is_none())
+        || items(object, "webhooks").iter().any(has_side_effects)
 }
 
 /// Calls `visit` for every map in a value.

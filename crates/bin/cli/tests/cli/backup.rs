@@ -195,6 +195,27 @@ fn a_version_that_is_no_longer_served_is_changed() {
 }
 
 #[test]
+fn the_defaults_of_v1beta1_that_v1_rejects_are_named() {
+    let folder = Folder::new();
+    let keys = [
+        "apiextensions.k8s.io/customresourcedefinitions/as.example.com",
+        "validatingwebhookconfigurations/a",
+    ];
+    let values = [
+        json!({"apiVersion": "apiextensions.k8s.io/v1beta1", "kind": "CustomResourceDefinition",
+            "metadata": {"name": "as.example.com"},
+            "spec": {"group": "example.com", "version": "v1", "names": {"plural": "as", "kind": "A"}}}),
+        json!({"apiVersion": "admissionregistration.k8s.io/v1beta1", "kind": "ValidatingWebhookConfiguration",
+            "metadata": {"name": "a"}, "webhooks": [{"name": "a.b.c", "clientConfig": {"url": "https://a.b.c"}}]}),
+    ];
+    let keys = keys.map(|key| format!("/registry/{key}"));
+    let puts = [0, 1].map(|i| format!("etcdctl put {} '{}'", keys[i], values[i]));
+    folder.make("--snapshot monday.db", &puts.join("; "));
+    let report = folder.json("made.db --resource crd,validatingwebhookconfigurations --export out");
+    assert_eq!(report["notes"], json!([{"reason": "betaSettings", "keys": keys}]));
+}
+
+#[test]
 fn an_object_that_exists_again_is_named() {
     let folder = Folder::new();
     folder.make("--snapshot monday.db", "kubectl delete cm app -n keep; kubectl create cm app -n keep");

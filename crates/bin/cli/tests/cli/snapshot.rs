@@ -23,6 +23,7 @@ fn verify_has_one_status_for_each_verdict() {
     folder.write("short.db", &monday[..monday.len() - 5000]);
     folder.write("cut.db", &monday[..monday.len() - 7]);
     folder.write("empty.db", b"");
+    folder.write("1.20.db", &database("releases/1.20"));
     folder.make("--world etcd", "true");
     let keys = String::from_utf8(std::fs::read(folder.0.join("keys.yaml")).unwrap()).unwrap();
     let strict = keys.replace("[secrets]", "[secrets, configmaps]").replace("  - identity: {}\n", "");
@@ -31,6 +32,7 @@ fn verify_has_one_status_for_each_verdict() {
     folder.write("swapped.yaml", keys.replace("key1", "key3").replace("key2", "key1").as_bytes());
     for (words, status, reasons) in [
         (&format!("monday.db {KEYS}")[..], 0, json!([[], []])),
+        ("1.20.db", 0, json!([[], []])),
         ("etcd-3.5.db", 0, json!([[], []])),
         ("two-prefixes.db.gz --encryption-config two-prefixes.yaml", 0, json!([[], []])),
         ("colons-in-key-name.zip --encryption-config colons-in-key-name.json", 0, json!([[], []])),
@@ -52,6 +54,9 @@ fn verify_has_one_status_for_each_verdict() {
         assert_eq!(folder.snapshot(&format!("verify {words}")).status, 2, "{words}");
     }
     assert_eq!(folder.snapshot(&format!("verify monday.db {KEYS} --quiet")).stdout, "");
+    let old = folder.snapshot("verify 1.20.db").stdout;
+    assert_has(&old, "Kubernetes 1.20 probably wrote it.");
+    assert_has(&old, "was removed in Kubernetes 1.25, so these were not decoded: PodSecurityPolicy ");
     let damaged = folder.snapshot(&format!("verify tuesday.db {KEYS} --quiet")).stdout;
     assert!(damaged.starts_with("tuesday.db: This backup is damaged.\n"), "{damaged}");
     assert_has(&damaged, "/registry/secrets/keep/old");
