@@ -111,7 +111,9 @@ fn findings(ui: &Ui, file: &Snapshot, Verification { damage, unchecked, .. }: &V
     let skipped = unchecked.iter().map(|unchecked| {
         let more = match unchecked {
             Unchecked::NotModelled(failures) => objects(ui, failures),
-            Unchecked::NoConfiguration(_) | Unchecked::MissingKey { .. } | Unchecked::WrongKey { .. } => decrypt(),
+            Unchecked::NoConfiguration(_) | Unchecked::MissingKey { .. } | Unchecked::WrongKey { .. } => {
+                decrypt()
+            }
             _ => Html::default(),
         };
         html! { <li><p>{ verification::unchecked(t, unchecked) }</p>{ more }</li> }
