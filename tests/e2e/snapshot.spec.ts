@@ -179,6 +179,7 @@ test("a damaged value opens in Keys, a search finds deleted keys, and Encryption
   await app.expectText(VERDICT, /is damaged.*1 value cannot be read/s);
   await app.click(app.locator(`${VERDICT} button`, "Secret keep/old"));
   await app.expectText(".keys-view .view-layout", "keep/old");
+  await app.expectText('[data-do="show-damage"]', "This backup is damaged.");
   await app.fill('[data-do="search-keys"]', "secrets/shop");
   await app.expectText('[data-cell="deleted-keys"]', "3 deleted keys match");
   await app.click(app.locator(".deleted-keys button", "shop/db"));

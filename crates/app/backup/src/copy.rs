@@ -21,6 +21,7 @@ use mvcc::backend::meta;
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
 use protocol::Config;
 use protocol::backup::{Failure, Gap, Startup, ValueError};
+use protocol::snapshot::Checksum;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use wire::Message;
@@ -222,6 +223,8 @@ impl State<'_> {
             webhooks.iter().any(|name| resources.contains_key(*name)).then_some(Gap::AdmissionWebhooks),
         );
         gaps.extend(removed.into_iter().map(|(kind, objects)| Gap::Removed { kind, objects }));
+        let is_altered = self.backup.snapshot.info.checksum == Checksum::Mismatch;
+        gaps.extend(is_altered.then_some(Gap::WrongChecksum));
         gaps.splice(..0, unreadable.into_values().map(|(count, first)| Gap::Unreadable { count, first }));
         (resources.into_iter().map(|(resource, (key, count))| (resource, key, count)).collect(), gaps)
     }

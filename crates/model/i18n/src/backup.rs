@@ -258,6 +258,7 @@ pub fn gap(t: T, gap: &Gap) -> String {
             say!(t, msg::BACKUP_GAP_NOT_SERVED, resource = resource, n = num(*count))
         }
         Gap::ConversionWebhook { resource } => say!(t, msg::BACKUP_GAP_WEBHOOK, resource = resource),
+        Gap::WrongChecksum => t.s(msg::SNAPSHOT_CHECKSUM).into(),
         Gap::AdmissionWebhooks => t.s(msg::BACKUP_GAP_ADMISSION).into(),
         Gap::Aggregated { name } => say!(t, msg::BACKUP_GAP_AGGREGATED, name = name),
     }

@@ -434,6 +434,8 @@ pub enum WriteKind {
 /// Something in a backup that does not work in a cluster here.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Gap {
+    /// The file's SHA-256 does not match, so any object can be wrong.
+    WrongChecksum,
     /// This many values of the resource cannot be read, which fails every list that includes one.
     Unreadable { count: u64, first: Failure },
     /// These objects have a type that upstream has removed.

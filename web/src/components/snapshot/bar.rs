@@ -1,7 +1,9 @@
 //! The head of an opened file's card: its name, what can be done with it, and the form or the outcome of that.
 
-use i18n::{msg, say};
+use i18n::{msg, say, verification};
+use protocol::ViewKind;
 use protocol::snapshot::Request;
+use protocol::verification::Verdict;
 use yew::prelude::*;
 
 use super::compare_form::CompareForm;
@@ -33,6 +35,8 @@ pub fn snapshot_bar(Props { ui, file }: &Props) -> Html {
             </button>
         }
     };
+    // What is read or exported in another view can be wrong, so the damage is named in each.
+    let is_damaged = file.verification.as_ref().is_some_and(|found| found.verdict() == Verdict::Damaged);
     let forget = ui.on(Request::Configure(String::new()));
     let kubectl = ui.on(Request::Copy { revision: at, namespace: None });
     html! {
@@ -40,7 +44,17 @@ pub fn snapshot_bar(Props { ui, file }: &Props) -> Html {
             <div class="about">
                 { icon(Icon::Archive) }
                 <h2>{ &file.name }</h2>
-                <span class="ink2">{ t.s(msg::SNAPSHOT_READ_ONLY) }</span>
+                if is_damaged && file.view_kind != ViewKind::Overview {
+                    <button
+                        class="link bad"
+                        data-do="show-damage"
+                        onclick={ui.on(SnapshotAction::Show(ViewKind::Overview))}
+                    >
+                        { verification::verdict(t, Verdict::Damaged).1 }
+                    </button>
+                } else {
+                    <span class="ink2">{ t.s(msg::SNAPSHOT_READ_ONLY) }</span>
+                }
             </div>
             if let Some(info) = file.info() {
                 { toggle(decrypt_form::blank(), "snapshot-decrypt", decrypt_form::label(file)) }
