@@ -62,7 +62,9 @@ async function gunzip(file: Slices, progress: Progress, limit: number) {
     }
   } catch (error) {
     // Concatenated gzip files are valid, but browsers reject them in the same way.
-    throw error instanceof DOMException ? error : new Error(`${DAMAGED}, or has several gzip members; try gunzip`);
+    throw error instanceof DOMException
+      ? error
+      : new Error(`${DAMAGED}, or has several gzip members; try gunzip, or etcdscope snapshot verify`);
   }
   checkSize(size, limit);
   const data = new Uint8Array(size);

@@ -139,7 +139,7 @@ impl Page {
     }
 
     fn receive_upload(&mut self, target: UploadTarget, upload: Ptr<Upload>) {
-        let target = target.for_contents(&upload.bytes);
+        let target = target.for_contents(&upload.name, &upload.bytes);
         let error = match upload.error {
             Some(UploadError::Several) => OpenError::Several,
             Some(UploadError::Folder) => OpenError::Folder,

@@ -71,11 +71,14 @@ pub enum UploadTarget {
 impl UploadTarget {
     /// Returns the target of a file that starts with `head`. Every control passes a bbolt file to the snapshot viewer.
     /// The same goes for gzip and zip, except in the decoder, because a stored value can be either.
-    pub fn for_contents(self, head: &[u8]) -> UploadTarget {
+    /// So that a damaged backup gets its verdict, the editor and the viewer also pass on a file that is named like one.
+    pub fn for_contents(self, name: &str, head: &[u8]) -> UploadTarget {
         // The magic number follows the header of page 0.
         let is_bbolt = head.get(16..20) == Some(&0xED0C_DAED_u32.to_le_bytes());
         let is_compressed = head.starts_with(b"\x1f\x8b") || head.starts_with(b"PK\x03\x04");
-        let is_snapshot = is_bbolt || (is_compressed && self != UploadTarget::DecoderValue);
+        let is_named_so = matches!(self, UploadTarget::Editor | UploadTarget::SnapshotConfig)
+            && (name.ends_with(".db") || name.ends_with(".tar"));
+        let is_snapshot = is_bbolt || is_named_so || (is_compressed && self != UploadTarget::DecoderValue);
         if is_snapshot && !self.takes_snapshot() { UploadTarget::Snapshot } else { self }
     }
 
@@ -133,17 +136,23 @@ mod tests {
     #[test]
     fn a_bbolt_file_opens_as_a_snapshot() {
         let bbolt = b"\0\0\0\0\0\0\0\0\x04\0\0\0\0\0\0\0\xed\xda\x0c\xed";
-        assert_eq!(UploadTarget::Editor.for_contents(bbolt), UploadTarget::Snapshot);
-        assert_eq!(UploadTarget::DecoderValue.for_contents(&bbolt[..19]), UploadTarget::DecoderValue);
+        assert_eq!(UploadTarget::Editor.for_contents("a", bbolt), UploadTarget::Snapshot);
+        assert_eq!(UploadTarget::DecoderValue.for_contents("a", &bbolt[..19]), UploadTarget::DecoderValue);
+    }
+
+    #[test]
+    fn a_damaged_backup_is_known_by_its_name() {
+        assert_eq!(UploadTarget::Editor.for_contents("backup.db", b"<html>"), UploadTarget::Snapshot);
+        assert_eq!(UploadTarget::DecoderValue.for_contents("value.db", b""), UploadTarget::DecoderValue);
     }
 
     #[test]
     fn a_compressed_file_opens_as_a_snapshot() {
         for head in [b"\x1f\x8b\x08\0", b"PK\x03\x04"] {
-            assert_eq!(UploadTarget::SnapshotConfig.for_contents(head), UploadTarget::Snapshot);
-            assert_eq!(UploadTarget::DecoderValue.for_contents(head), UploadTarget::DecoderValue);
+            assert_eq!(UploadTarget::SnapshotConfig.for_contents("a", head), UploadTarget::Snapshot);
+            assert_eq!(UploadTarget::DecoderValue.for_contents("a", head), UploadTarget::DecoderValue);
         }
-        assert_eq!(UploadTarget::Editor.for_contents(b"PKI: x"), UploadTarget::Editor);
+        assert_eq!(UploadTarget::Editor.for_contents("a", b"PKI: x"), UploadTarget::Editor);
     }
 
     #[test]
