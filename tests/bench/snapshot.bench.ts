@@ -23,12 +23,14 @@ const path = (name: string) => join(process.env.SNAPSHOTS!, name);
 /** Runs the program, reports its time and its peak memory with their targets, and returns its output. */
 async function measure(name: string, targets: [number, number?], ...args: string[]) {
   const command = native(...args);
+  // The status 1 is a result too: a verdict of damage, or a difference.
+  const finished = command.catch((error) => (error.code === 1 ? error : Promise.reject(error)));
   let memory = 0;
   const sampler = setInterval(() => (memory = Math.max(memory, peak(command.child.pid!))), 20);
-  row(`${name}, s`, await seconds(() => command), targets[0]);
+  row(`${name}, s`, await seconds(() => finished), targets[0]);
   clearInterval(sampler);
   row(`${name}, peak memory, MB`, memory, targets[1]);
-  return (await command).stdout;
+  return (await finished).stdout as string;
 }
 
 /** Returns a function for the peak memory of the largest tab in MB. */
@@ -57,7 +59,8 @@ test("snapshot", async ({ browser, open }) => {
   const { keys, rows, checksum } = JSON.parse(summary);
   expect(checksum).toBe("valid");
   row("1 GB snapshot: rows", rows);
-  expect(await measure("1 GB snapshot: verify", [15, 500], "snapshot", "verify", file)).toContain("is good");
+  // The recording that the file is made from has one damaged Pod.
+  expect(await measure("1 GB snapshot: verify", [15, 500], "snapshot", "verify", file)).toContain("1 value cannot");
 
   const app = await open({ realTime: true, view: "storage" });
   const tabPeak = await tabs(browser);
@@ -94,8 +97,7 @@ test("snapshot: commands", async () => {
     "--dir",
     path("shop"),
   );
-  // Unlike `snapshot diff`, this exits with 0 when there are differences.
-  const changes = await measure(`${name}: compare two`, [30, 700], "inspect", monday, "--compare", path("tuesday.db"));
+  const changes = await measure(`${name}: compare two`, [30, 700], "snapshot", "diff", monday, path("tuesday.db"));
   expect(changes).toContain("deleted    Namespace shop-100 ");
   await measure(`${name}: check every value`, [30], "snapshot", "usage", monday);
 });
