@@ -119,7 +119,7 @@ record() {
 
 restore() {
   rm -rf exported
-  "$etcdscope" inspect "$out/$series.db.gz" --export exported >report
+  "$etcdscope" snapshot export "$out/$series.db.gz" --dir exported >report
   start etcd kube-apiserver
   # A custom resource is accepted once its definition is established.
   kubectl apply --server-side --field-manager=restore -f exported/*-customresourcedefinitions_* >/dev/null

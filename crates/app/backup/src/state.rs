@@ -137,6 +137,7 @@ impl<'a> State<'a> {
                 [plural, own.singular()].into_iter().chain(own.short_names()).chain(own.categories());
             if words.any(|word| word == name || format!("{word}.{group}") == name)
                 || own.kind().to_lowercase() == name
+                || self.group(key).removed().is_some_and(|removed| removed.is_called(&name))
             {
                 found.push(resource.to_string());
             }

@@ -56,9 +56,11 @@ pub fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
     later::require_uncompressed(b)?;
     require_bounded(b)?;
     let object = match object_form(b) {
-        Some(Form::Protobuf) => {
-            Some(codec::json::encode(&codec::proto::decode(b).map_err(|e| e.to_string())?.1))
-        }
+        Some(Form::Protobuf) => Some(codec::json::encode(
+            &codec::proto::decode(b)
+                .map_err(|e| removed_protobuf(b).map_or(e.to_string(), |kind| kind.to_string()))?
+                .1,
+        )),
         Some(Form::Cbor) => Some(codec::cbor::decode(b).map_err(|e| e.to_string())?),
         Some(_) => Json::parse(b).ok(),
         None => None,

@@ -59,6 +59,13 @@ pub struct Resource {
     pub kind: &'static str,
 }
 
+impl Resource {
+    /// Reports whether kubectl took a lowercase name for it, other than its plural.
+    pub fn is_called(&self, name: &str) -> bool {
+        self.kind.eq_ignore_ascii_case(name) || (self.kind, name) == ("PodSecurityPolicy", "psp")
+    }
+}
+
 const fn resource(resource: &'static str, kind: &'static str) -> Resource {
     Resource { key_segment: resource, resource, kind }
 }

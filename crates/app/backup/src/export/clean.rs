@@ -3,9 +3,11 @@
 //! Objects are edited as JSON, because a custom resource has no other form, and the user is told each path.
 
 use apimachinery::json::{Json, Map};
+use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 use apimachinery::types::batchv1::Job;
 use apimachinery::types::corev1::{Secret, Service};
 use protocol::backup::Note;
+use std::collections::BTreeSet;
 
 /// The fields of `metadata` that the API server sets.
 const SYSTEM_METADATA: &str = "uid resourceVersion generation creationTimestamp deletionTimestamp \
@@ -67,19 +69,25 @@ pub(super) fn clean(resource: &str, object: &mut Json, keeps_status: bool) -> (V
     (cleaner.removed, cleaner.notes)
 }
 
-/// Reports whether a CustomResourceDefinition or a webhook configuration has a setting that only v1beta1 accepted.
-/// These were its defaults, and an object keeps them through every upgrade.
+/// Reports whether a CustomResourceDefinition or a webhook configuration has one of the common settings that only
+/// v1beta1 accepted. An object keeps them through every upgrade.
 fn has_beta_settings(object: &Json) -> bool {
-    let items = |parent: &Json, field| {
-        parent.get(field).and_then(Json::as_arr).map(|all| all.to_vec()).unwrap_or_default()
-    };
-    let spec = object.get("spec").unwrap_or(&Json::Null);
-    let has_side_effects = |webhook: &Json| {
-        matches!(webhook.get("sideEffects").and_then(Json::as_str), Some("Unknown" | "Some"))
-    };
-    spec.get("preserveUnknownFields") == Some(&Json::Bool(true))
-        || items(spec, "versions").iter().any(|version| version.get("schema").is_none())
-        || items(object, "webhooks").iter().any(has_side_effects)
+    if let Ok(definition) = CustomResourceDefinition::from_json(object)
+        && !definition.spec().group().is_empty()
+    {
+        let (spec, group) = (definition.spec(), format!(".{}", definition.spec().group()));
+        let needs_approval = group.ends_with(".k8s.io") || group.ends_with(".kubernetes.io");
+        return spec.preserve_unknown_fields()
+            || spec.versions().iter().any(|version| version.schema().is_none())
+            || needs_approval
+                && definition.metadata().annotations().get("api-approved.kubernetes.io").is_none();
+    }
+    let mut names = BTreeSet::new();
+    object.get("webhooks").and_then(Json::as_arr).into_iter().flatten().any(|webhook| {
+        let [name, side_effects] =
+            ["name", "sideEffects"].map(|field| webhook.get(field).and_then(Json::as_str));
+        !names.insert(name) || matches!(side_effects, Some("Unknown" | "Some"))
+    })
 }
 
 /// Calls `visit` for every map in a value.

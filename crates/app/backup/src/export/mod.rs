@@ -332,7 +332,8 @@ impl<'a, P: Past> Exporter<'a, P> {
         }
         let (removed, changes) = clean::clean(&identity.resource, object, has_own_status);
         notes.extend(changes);
-        notes.extend((!can_be_applied(&gvk, object)).then_some(Note::NeedsCreate));
+        let needs_create = !notes.contains(&Note::BetaSettings) && !can_be_applied(&gvk, object);
+        notes.extend(needs_create.then_some(Note::NeedsCreate));
         notes.extend(self.written_definitions.contains(&identity.resource).then_some(Note::Definition));
         (removed, notes)
     }

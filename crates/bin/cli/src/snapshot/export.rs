@@ -10,7 +10,7 @@ use crate::output::report;
 use crate::snapshot_file::{Failure, Missing, now};
 use backup::{Form, Manifest, Objects, Secrets, State};
 use i18n::{Lang, Msg, T};
-use protocol::backup::{APPLY_COMMAND, ExportReport, Identity, Note, Omission, ValueError};
+use protocol::backup::{APPLY_COMMAND, ExportReport, Identity, Note, Omission, ReleaseGuess, ValueError};
 use protocol::text::printable;
 use relay::private_file::{self, Existing};
 use serde::Serialize;
@@ -191,8 +191,18 @@ fn write_all(options: &Options, state: &State, objects: &Objects) -> Result<Outp
         (failed, _) => Some(format!("the export is incomplete: {failed} of the values cannot be read")),
     };
     let text = options.printer.format(&report, |_| sentences(&result, &uncertain, form, directory));
-    let has_only_omissions = result.written == 0 && result.failures.is_empty();
-    let hint = has_only_omissions.then(|| "to write objects that are left out, add --as-stored".to_owned());
+    let can_be_written = result
+        .left_out
+        .iter()
+        .any(|(reason, _)| !matches!(reason, Omission::Removed | Omission::ExistsAgain));
+    let is_earlier = |guess: ReleaseGuess| guess.last.is_some();
+    let hint = match result.written {
+        0 => can_be_written.then(|| "to write objects that are left out, add --as-stored".to_owned()),
+        _ if form == Form::Applicable && now(state.release()).is_some_and(is_earlier) => Some(
+            "a later Kubernetes can reject what this one accepted; to find out first, apply with --dry-run=server".to_owned(),
+        ),
+        _ => None,
+    };
     Ok(Output { text, shortfall, hint, ..Output::default() })
 }
 

@@ -229,7 +229,8 @@ impl Contents<'_> {
         let stored =
             self.objects(&all).map(|own| own.resource.split('.').next().unwrap_or_default().to_owned());
         let known = catalog::all().iter().map(|known| known.resource.clone()).chain(stored);
-        let advice = nearest(&name.to_lowercase(), known).map(|near| format!("; did you mean {near}?"));
+        let advice = nearest(name.to_lowercase().split('.').next().unwrap_or_default(), known)
+            .map(|near| format!("; did you mean {near}?"));
         let advice = advice.unwrap_or_default();
         Err(Failure::Data(format!("the snapshot doesn't have a resource type {name:?}{advice}")))
     }

@@ -57,6 +57,7 @@ fn verify_has_one_status_for_each_verdict() {
     let old = folder.snapshot("verify 1.20.db").stdout;
     assert_has(&old, "Kubernetes 1.20 probably wrote it.");
     assert_has(&old, "was removed in Kubernetes 1.25, so these were not decoded: PodSecurityPolicy ");
+    assert_has(&folder.snapshot("list 1.20.db psp").stdout, "/registry/podsecuritypolicy/");
     let damaged = folder.snapshot(&format!("verify tuesday.db {KEYS} --quiet")).stdout;
     assert!(damaged.starts_with("tuesday.db: This backup is damaged.\n"), "{damaged}");
     assert_has(&damaged, "/registry/secrets/keep/old");
