@@ -1,6 +1,7 @@
 //! The notice of a cluster that runs on a copy of a snapshot.
 
 use i18n::{backup, msg, say};
+use protocol::backup::Gap;
 use protocol::worker::Request;
 use yew::prelude::*;
 
@@ -22,7 +23,9 @@ pub fn notice(ui: &Ui, session: &Session) -> Html {
                 <summary>
                     <b>{ say!(t, msg::SNAPSHOT_GUEST, file, revision = startup.revision) }</b>
                     { " " }
-                    if gaps > 0 {
+                    if startup.gaps.contains(&Gap::WrongChecksum) {
+                        { t.s(msg::VERIFY_DAMAGED) }
+                    } else if gaps > 0 {
                         { t.s(msg::SNAPSHOT_GUEST_GAPS) }
                     } else {
                         { t.s(msg::SNAPSHOT_GUEST_PRIVATE) }
